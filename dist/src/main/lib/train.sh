@@ -55,7 +55,7 @@ await_ready() {
   done
 }
 
-# conclude CACHE PID: waits for a server's compiler, and lists the classes that it has initialized, for TrainedClasses.
+# conclude CACHE PID: waits for a server's compiler, and lists the classes that it has initialized, for AotClassInitializer.
 conclude() {
   local deadline=$((SECONDS + ready_seconds))
   # The cache knows only of compilations that have begun. C2's thread sleeps when its queue is empty.

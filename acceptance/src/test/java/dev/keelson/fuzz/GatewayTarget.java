@@ -13,7 +13,7 @@ final class GatewayTarget implements FuzzTarget {
   public void check(byte[] input) throws Exception {
     for (Message prototype : List.of(TxnRequest.getDefaultInstance(), WatchRequest.getDefaultInstance())) {
       try {
-        for (var each : (List<?>) Internals.callStatic("api.etcd.gateway.Requests", "all", input, prototype)) {
+        for (var each : (List<?>) Internals.callStatic("api.etcd.gateway.RequestJson", "parseAll", input, prototype)) {
           var bytes = ((Message) each).toByteString();
           assertEquals(bytes, prototype.getParserForType().parseFrom(bytes).toByteString());
         }

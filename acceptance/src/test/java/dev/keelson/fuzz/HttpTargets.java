@@ -15,7 +15,7 @@ import dev.keelson.serving.http.Tunnel;
 import dev.keelson.serving.http.WebSocket;
 import dev.keelson.serving.http.client.ClientConnection;
 import dev.keelson.serving.http.client.ClientRequest;
-import dev.keelson.serving.http.client.Parsing;
+import dev.keelson.serving.http.client.Strictness;
 import dev.keelson.serving.http.h2.RequestBudget;
 import dev.keelson.serving.http.server.HttpServerLimits;
 import dev.keelson.serving.http.server.ListenAddress;
@@ -45,7 +45,7 @@ final class HttpTargets {
   private static byte[] serve(HttpHandler handler, List<ServerServiceDefinition> services, byte[] input, int readBytes)
       throws Exception {
     var pipelines = Internals.create("serving.http.server.Pipelines", services, handler,
-        HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX), CallMetrics.NONE, (Executor) Runnable::run);
+        HttpServerLimits.DEFAULT.withBodyBytesMax(BODY_BYTES_MAX), CallMetrics.NONE, (Executor) Runnable::run);
     var connection = new MemoryConnection();
     Internals.call(pipelines, "open", connection.channel, ListenAddress.plain(connection.channel.localAddress()));
     var output = connection.exchange(input, readBytes);
@@ -77,12 +77,12 @@ final class HttpTargets {
       assertEquals(whole, split);
       boolean isHttp2 = new String(input, ISO_8859_1).startsWith(Http2.PREFACE);
       assertTrue(isHttp2 || output.isEmpty() || output.startsWith("HTTP/1."), output);
-      for (var parsing : Parsing.values()) {
+      for (var parsing : Strictness.values()) {
         checkAsResponse(input, parsing);
       }
     }
 
-    private static void checkAsResponse(byte[] input, Parsing parsing) {
+    private static void checkAsResponse(byte[] input, Strictness parsing) {
       var in = new ByteArrayInputStream(input);
       try (var connection = new ClientConnection(in, in, OutputStream.nullOutputStream())) {
         var head = connection.send(new ClientRequest("GET", "/", "h", List.of(), new byte[0]), parsing);

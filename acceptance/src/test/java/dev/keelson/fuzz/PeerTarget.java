@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.raft.PeerPages;
+import dev.keelson.raft.PeerHttpHandler;
 import dev.keelson.raft.proposal.Chunk;
 import dev.keelson.raft.proposal.EntryCodec;
 import dev.keelson.raft.traffic.PeerTraffic;
@@ -93,11 +93,12 @@ final class PeerTarget implements FuzzTarget {
       });
     }
     var connection = new MemoryConnection();
-    Supplier<PeerPages> pages = () -> PeerPages.NONE;
+    Supplier<PeerHttpHandler> pages = () -> PeerHttpHandler.NONE;
     connection.channel.pipeline()
-        .addLast((ChannelHandler) Internals.create("raft.wire.PageReader", pages, Internals.field(listener, "trouble")))
+        .addLast((ChannelHandler) Internals.create("raft.wire.PeerHttpDecoder", pages,
+            Internals.field(listener, "tlsMismatchLog")))
         .addLast("greeting", (ChannelHandler) Internals.callStatic("raft.wire.Frame", "decoder", 4 * Long.BYTES))
-        .addLast((ChannelHandler) Internals.create("raft.wire.PeerListener$Visitor", listener));
+        .addLast((ChannelHandler) Internals.create("raft.wire.PeerListener$IncomingConnection", listener));
     connection.exchange(input, readBytes);
     return requests;
   }

@@ -28,9 +28,10 @@ final class SelectorTarget implements FuzzTarget {
     checkRoundTrip(text, Quantity::canonical);
     checkRoundTrip(text, Times::canonical);
     checkRoundTrip(text, Times::canonicalMicros);
-    GoDuration.find(text).ifPresent(time -> assertEquals(Optional.of(time), GoDuration.find(GoDuration.format(time))));
+    GoDuration.tryParse(text)
+        .ifPresent(time -> assertEquals(Optional.of(time), GoDuration.tryParse(GoDuration.format(time))));
     IpSyntax.parse(text).ifPresent(ip -> assertEquals(Optional.of(ip), IpSyntax.parse(IpSyntax.text(ip))));
-    var _ = IpSyntax.network(text);
+    var _ = IpSyntax.cidrErrors(text);
     var _ = accepted(() -> CronSchedule.parse(text));
     var _ = accepted(() -> Url.parse(text)).map(url -> url.hostname() + url.port() + url.escapedPath() + url.query());
   }

@@ -49,8 +49,8 @@ final class SpdyTarget implements FuzzTarget {
   public List<byte[]> samples() throws Exception {
     var output = new ByteArrayOutputStream();
     var client = Internals.create(STREAMS, InputStream.nullInputStream(), output);
-    Internals.call(client, "begin", "stdin");
-    Internals.call(client, "begin", "error");
+    Internals.call(client, "openStream", "stdin");
+    Internals.call(client, "openStream", "error");
     Internals.call(client, "close");
     return List.of(output.toByteArray());
   }

@@ -318,7 +318,7 @@ final class ArchitectureTest {
   /** The protocols of the other classes prescribe SHA-1, SHA-512 or MD5. */
   @ArchTest
   static final ArchRule one_class_sets_up_sha256 = noClasses()
-      .that(not(named("Sha256", "MemberIds", "http.Handshake", "discovery.Aggregate", "S3Target")))
+      .that(not(named("Sha256", "MemberIds", "http.Handshake", "discovery.EncodedDiscovery", "S3Target")))
       .should().callMethod(MessageDigest.class, "getInstance", String.class);
 
   @ArchTest
@@ -328,13 +328,14 @@ final class ArchitectureTest {
           "NewMember", "checkpoint.Staging", "StoreDirectory", "install.Replacement", "CniDirectories",
           "VersionedFiles", "LogRotation", "RotatingFile", "DamagedMember",
           // These files need not survive a power cut, and are written too often for a sync.
-          "oci.Scratch", "VisibleFiles", "UnsentReports")))
+          "oci.ScratchDirectory", "VisibleFiles", "UnsentReports")))
       .should().callMethod(Files.class, "move", Path.class, Path.class, CopyOption[].class);
 
   /** The other classes check files whose paths they know. */
   @ArchTest
   static final ArchRule one_class_searches_the_path = noClasses()
-      .that(not(named("SearchPath", "CniDirectories", "CniPlugins", "EtcdImage", "KubectlCommand", "machine.Observer")))
+      .that(not(named("SearchPath", "CniDirectories", "CniPlugins", "EtcdImage", "KubectlCommand",
+          "machine.HostInspector")))
       .should().callMethod(Files.class, "isExecutable", Path.class);
 
   private static ArchRule usesOnlySharedModules(String modules) {

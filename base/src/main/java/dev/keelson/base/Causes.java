@@ -44,14 +44,14 @@ public final class Causes {
 
   /** The message of the failure, completed where it lacks the cause or the remedy. */
   public static String of(Throwable failure) {
-    var message = completed(Objects.requireNonNullElse(failure.getMessage(), ""), failure);
+    var message = fillMissingCause(Objects.requireNonNullElse(failure.getMessage(), ""), failure);
     var file = find(failure, FileSystemException.class);
     if (file.isPresent() && repeats(message, file.get())) {
-      return "cannot use " + file.get().getFile() + ": " + ofFile(file.get());
+      return "cannot use " + file.get().getFile() + ": " + describeFileError(file.get());
     }
     var listen = LISTEN.matcher(message);
     if (listen.find()) {
-      return ofPort(message, Integer.parseInt(listen.group(1)), listen.group(2).toLowerCase(Locale.ROOT));
+      return describePortError(message, Integer.parseInt(listen.group(1)), listen.group(2).toLowerCase(Locale.ROOT));
     }
     if (message.endsWith(": no such file or directory")) {
       return message + "; correct the path";
@@ -62,17 +62,17 @@ public final class Causes {
     if (message.endsWith(": permission denied")) {
       return message + "; run the command as root (sudo), or correct the permissions";
     }
-    return message.isEmpty() ? ofConnection(failure) : message;
+    return message.isEmpty() ? describeConnectionError(failure) : message;
   }
 
   /** Replaces the "null" or the class name that a wrapper has printed for a cause without a message. */
-  private static String completed(String text, Throwable failure) {
+  private static String fillMissingCause(String text, Throwable failure) {
     return chain(failure).anyMatch(cause -> cause.getMessage() == null)
-        ? MISSING.matcher(text).replaceFirst(Matcher.quoteReplacement(ofType(failure))) : text;
+        ? MISSING.matcher(text).replaceFirst(Matcher.quoteReplacement(describeType(failure))) : text;
   }
 
   /** The innermost cause with a known type is the most specific. */
-  private static String ofType(Throwable failure) {
+  private static String describeType(Throwable failure) {
     var causes = chain(failure).toList().reversed();
     var otherwise = has(failure, IOException.class) ? "the connection was closed"
         : causes.getFirst().getClass().getSimpleName();
@@ -92,7 +92,7 @@ public final class Causes {
   }
 
   /** Returns the cause and the remedy, without the path. */
-  public static String ofFile(FileSystemException failure) {
+  public static String describeFileError(FileSystemException failure) {
     var reason = Objects.requireNonNullElse(failure.getReason(), "input/output error").toLowerCase(Locale.ROOT);
     return switch (failure) {
       case AccessDeniedException _ ->
@@ -110,7 +110,7 @@ public final class Causes {
     };
   }
 
-  private static String ofPort(String message, int port, String reason) {
+  private static String describePortError(String message, int port, String reason) {
     var text = message.replaceFirst("bind\\(\\.\\.\\) failed[^:]*: ", "");
     if (reason.endsWith("already in use")) {
       return text + PortOwner.of(port).map(owner -> " by " + owner + "; stop that process")
@@ -124,8 +124,8 @@ public final class Causes {
   }
 
   /** Why a connection to a server failed, without its address; with a remedy if retrying cannot help. */
-  public static String ofConnection(Throwable failure) {
-    var untrusted = ofCertificate(failure);
+  public static String describeConnectionError(Throwable failure) {
+    var untrusted = describeCertificateError(failure);
     if (untrusted.isPresent()) {
       return untrusted.get();
     }
@@ -133,21 +133,21 @@ public final class Causes {
       return "unknown host name";
     }
     var first = chain(failure).map(Throwable::getMessage).filter(text -> text != null && !text.isBlank()).findFirst();
-    return first.map(text -> completed(text, failure).replaceFirst("^(\\w+\\.)+[\\w$]+(Exception|Error): ", "")
+    return first.map(text -> fillMissingCause(text, failure).replaceFirst("^(\\w+\\.)+[\\w$]+(Exception|Error): ", "")
             .replaceFirst("^\\w+\\(\\.\\.\\) failed[^:]*: ", ""))
-        .orElseGet(() -> ofType(failure));
+        .orElseGet(() -> describeType(failure));
   }
 
   /** Explains why this machine rejected the peer's certificate; empty for any other failure. */
-  public static Optional<String> ofCertificate(Throwable failure) {
-    var early = find(failure, CertificateNotYetValidException.class);
-    if (early.isPresent()) {
-      return Optional.of("its certificate is not valid yet (" + early.get().getMessage()
+  public static Optional<String> describeCertificateError(Throwable failure) {
+    var notYetValid = find(failure, CertificateNotYetValidException.class);
+    if (notYetValid.isPresent()) {
+      return Optional.of("its certificate is not valid yet (" + notYetValid.get().getMessage()
           + "); set the clocks of both machines, for example with \"timedatectl set-ntp true\"");
     }
-    var late = find(failure, CertificateExpiredException.class);
-    if (late.isPresent()) {
-      return Optional.of("its certificate has expired (" + late.get().getMessage()
+    var expired = find(failure, CertificateExpiredException.class);
+    if (expired.isPresent()) {
+      return Optional.of("its certificate has expired (" + expired.get().getMessage()
           + "); check the clock of this machine, or renew the certificate");
     }
     return has(failure, CertPathValidatorException.class) || has(failure, CertPathBuilderException.class)

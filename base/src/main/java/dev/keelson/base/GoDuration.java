@@ -30,7 +30,7 @@ public final class GoDuration {
   }
 
   /** Parses a duration; empty if the text is invalid or exceeds Go's range. */
-  public static Optional<Duration> find(String text) {
+  public static Optional<Duration> tryParse(String text) {
     try {
       return Optional.of(parse(text));
     } catch (GoSyntaxException none) {
@@ -38,10 +38,12 @@ public final class GoDuration {
     }
   }
 
-  /** Like {@link #find}, but rejects negative values and also accepts the forms of sleep(1): {@code 90}, {@code 7d}. */
-  public static Optional<Duration> findLenient(String text) {
+  /**
+   * Like {@link #tryParse}, but rejects negative values and also accepts the forms of sleep(1): {@code 90}, {@code 7d}.
+   */
+  public static Optional<Duration> tryParseLenient(String text) {
     if (!text.matches("\\d{1,9}(\\.\\d{1,9})?[mhd]?")) {
-      return find(text).filter(duration -> !duration.isNegative());
+      return tryParse(text).filter(duration -> !duration.isNegative());
     }
     // Multiplied after parsing, because these forms may exceed Go's limit of 292 years.
     long unitSeconds = switch (text.charAt(text.length() - 1)) {
@@ -51,7 +53,7 @@ public final class GoDuration {
       default -> 1;
     };
     var number = unitSeconds == 1 ? text : text.substring(0, text.length() - 1);
-    return find(number + "s").map(duration -> duration.multipliedBy(unitSeconds));
+    return tryParse(number + "s").map(duration -> duration.multipliedBy(unitSeconds));
   }
 
   private static long nanos(String text, int start) throws GoSyntaxException {

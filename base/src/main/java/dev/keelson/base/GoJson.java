@@ -11,7 +11,7 @@ import java.util.List;
  * because loading a JSON library would take longer than a command does.
  */
 public final class GoJson {
-  private static final int FIRST_BYTES = 512;
+  private static final int INITIAL_BYTES = 512;
   private static final int KEPT_BYTES_MAX = 128 << 10;
   private static final byte[] REPLACEMENT = "\\ufffd".getBytes(StandardCharsets.US_ASCII);
 
@@ -19,14 +19,14 @@ public final class GoJson {
   private static final boolean[] PLAIN = new boolean[128];
 
   static {
-    for (int letter = 0; letter < PLAIN.length; letter++) {
-      PLAIN[letter] = JsonEscapes.ETCD.of(letter).isEmpty();
+    for (int c = 0; c < PLAIN.length; c++) {
+      PLAIN[c] = JsonEscapes.ETCD.of(c).isEmpty();
     }
   }
 
-  private byte[] bytes = new byte[FIRST_BYTES];
+  private byte[] bytes = new byte[INITIAL_BYTES];
   private int size;
-  private boolean follows;
+  private boolean needsComma;
 
   public GoJson openObject() {
     return open('{');
@@ -51,7 +51,7 @@ public final class GoJson {
     ascii(name);
     put((byte) '"');
     put((byte) ':');
-    follows = false;
+    needsComma = false;
     return this;
   }
 
@@ -71,7 +71,7 @@ public final class GoJson {
       }
       put(utf8, plain, at - plain);
       if (at < utf8.length) {
-        at += utf8[at] >= 0 ? escaped(utf8[at]) : beyondAscii(utf8, at);
+        at += utf8[at] >= 0 ? writeEscape(utf8[at]) : writeNonAscii(utf8, at);
       }
     }
     put((byte) '"');
@@ -134,40 +134,40 @@ public final class GoJson {
 
   /** Returns and removes what has been written so far; writing can continue. */
   public byte[] take() {
-    byte[] piece = bytes();
+    byte[] chunk = bytes();
     if (bytes.length > KEPT_BYTES_MAX) {
-      bytes = new byte[FIRST_BYTES]; // frees the large buffer, which a slow client would keep alive
+      bytes = new byte[INITIAL_BYTES]; // frees the large buffer, which a slow client would keep alive
     }
     size = 0;
-    return piece;
+    return chunk;
   }
 
   private GoJson open(char bracket) {
     comma();
     put((byte) bracket);
-    follows = false;
+    needsComma = false;
     return this;
   }
 
   private GoJson close(char bracket) {
     put((byte) bracket);
-    follows = true;
+    needsComma = true;
     return this;
   }
 
   private void comma() {
-    if (follows) {
+    if (needsComma) {
       put((byte) ',');
     }
-    follows = true;
+    needsComma = true;
   }
 
-  private int escaped(byte next) {
+  private int writeEscape(byte next) {
     ascii(JsonEscapes.ETCD.of(next));
     return 1;
   }
 
-  private int beyondAscii(byte[] utf8, int at) {
+  private int writeNonAscii(byte[] utf8, int at) {
     int length = Utf8.length(utf8, at);
     if (length == 0) {
       put(REPLACEMENT, 0, REPLACEMENT.length);

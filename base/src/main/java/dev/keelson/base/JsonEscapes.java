@@ -13,12 +13,12 @@ public final class JsonEscapes {
 
   private final String[] ascii = new String[0x80];
 
-  /** @param letters characters that have an escape of one letter, which is at the same index in {@code escapes} */
-  private JsonEscapes(String letters, String escapes) {
-    for (int letter = 0; letter < ascii.length; letter++) {
-      int at = letters.indexOf(letter);
-      boolean plain = letter >= ' ' && "<>&".indexOf(letter) < 0;
-      ascii[letter] = at >= 0 ? "\\" + escapes.charAt(at) : plain ? "" : unicode(letter);
+  /** @param characters characters that have an escape of one letter, which is at the same index in {@code escapes} */
+  private JsonEscapes(String characters, String escapes) {
+    for (int c = 0; c < ascii.length; c++) {
+      int at = characters.indexOf(c);
+      boolean plain = c >= ' ' && "<>&".indexOf(c) < 0;
+      ascii[c] = at >= 0 ? "\\" + escapes.charAt(at) : plain ? "" : unicode(c);
     }
   }
 

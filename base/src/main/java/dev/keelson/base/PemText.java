@@ -16,7 +16,7 @@ public final class PemText {
   private static final Pattern BOUNDARY = Pattern.compile("-----(?:BEGIN|END) [A-Z0-9 #.]{1,64}-----");
 
   private final TextFile file;
-  private final StringBuilder others = new StringBuilder();
+  private final StringBuilder nonKeyBlocks = new StringBuilder();
   private final StringBuilder all = new StringBuilder();
   private final StringBuilder block = new StringBuilder();
   private String label = "";
@@ -41,16 +41,16 @@ public final class PemText {
       // A variable or a form may have joined the lines, and cat joins files that lack a final line break.
       int from = 0;
       for (var boundary = BOUNDARY.matcher(line); boundary.find(); from = boundary.end()) {
-        pem.content(line.substring(from, boundary.start()), number);
-        pem.boundary(boundary.group(), number);
+        pem.parseContent(line.substring(from, boundary.start()), number);
+        pem.parseBoundary(boundary.group(), number);
       }
-      pem.content(line.substring(from), number);
+      pem.parseContent(line.substring(from), number);
     }
     pem.skipUnfinished();
     return pem;
   }
 
-  private void boundary(String text, int line) {
+  private void parseBoundary(String text, int line) {
     if (text.startsWith(BEGIN)) {
       skipUnfinished();
       label = text.substring(BEGIN.length(), text.length() - DASHES.length());
@@ -71,13 +71,13 @@ public final class PemText {
       }
       all.append(whole);
       if (!label.endsWith("KEY") && !label.endsWith("PARAMETERS")) {
-        others.append(whole);
+        nonKeyBlocks.append(whole);
       }
       label = "";
     }
   }
 
-  private void content(String text, int line) {
+  private void parseContent(String text, int line) {
     if (!label.isEmpty() && text.contains("Proc-Type") && text.contains("ENCRYPTED")) {
       skipEncrypted();
     }
@@ -123,7 +123,7 @@ public final class PemText {
 
   /** Returns the blocks other than keys, because certificate parsers fail on a key in the same file. */
   public String blocksWithoutKeys() {
-    return others.toString();
+    return nonKeyBlocks.toString();
   }
 
   /** The error for a file that lacks the block that the caller needs. It adds the reason, if one is visible. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** Finds the word that a user probably meant. */
 public final class Spelling {
-  private static final int MISTAKES_MAX = 3;
+  private static final int DISTANCE_MAX = 3;
   /** A shorter word is a part of too many others. */
   private static final int PART_LENGTH_MIN = 4;
 
@@ -18,16 +18,16 @@ public final class Spelling {
    * Case, dashes and underscores are ignored.
    */
   public static Optional<String> nearest(String word, Collection<String> candidates) {
-    var typed = letters(word);
-    int allowed = Math.clamp(typed.length() / 3, 1, MISTAKES_MAX);
-    return candidates.stream().sorted().filter(each -> distance(typed, letters(each)) <= allowed)
-        .min(Comparator.comparingInt(each -> distance(typed, letters(each))))
+    var typed = normalize(word);
+    int allowed = Math.clamp(typed.length() / 3, 1, DISTANCE_MAX);
+    return candidates.stream().sorted().filter(each -> distance(typed, normalize(each)) <= allowed)
+        .min(Comparator.comparingInt(each -> distance(typed, normalize(each))))
         .or(() -> candidates.stream().sorted()
-            .filter(each -> typed.length() >= PART_LENGTH_MIN && letters(each).contains(typed))
+            .filter(each -> typed.length() >= PART_LENGTH_MIN && normalize(each).contains(typed))
             .min(Comparator.comparingInt(String::length)));
   }
 
-  private static String letters(String word) {
+  private static String normalize(String word) {
     return word.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
   }
 

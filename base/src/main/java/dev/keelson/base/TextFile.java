@@ -145,7 +145,7 @@ public record TextFile(String name, String text) {
   }
 
   /** The file and a line, for the start of a message. Lines count from 1; 0 stands for the whole file. */
-  public String place(int line) {
+  public String location(int line) {
     return line > 0 ? name + ", line " + line : name;
   }
 
@@ -166,7 +166,7 @@ public record TextFile(String name, String text) {
   }
 
   private IOException plainError(int line, String cause) {
-    return new IOException(place(line) + ": " + cause);
+    return new IOException(location(line) + ": " + cause);
   }
 
   /** The first line that is neither blank nor a comment nor YAML's {@code ---}; 0 if there is none. */

@@ -60,10 +60,11 @@ final class CausesTest {
 
   @Test
   void a_connection_without_a_message_has_a_cause() {
-    assertEquals("connection refused", Causes.ofConnection(new ConnectException()));
+    assertEquals("connection refused", Causes.describeConnectionError(new ConnectException()));
     assertEquals("unknown host name",
-        Causes.ofConnection(new ConnectException().initCause(new UnresolvedAddressException())));
-    assertEquals("No route to host", Causes.ofConnection(new IOException(new ConnectException("No route to host"))));
+        Causes.describeConnectionError(new ConnectException().initCause(new UnresolvedAddressException())));
+    assertEquals("No route to host",
+        Causes.describeConnectionError(new IOException(new ConnectException("No route to host"))));
   }
 
   @Test
@@ -71,10 +72,10 @@ final class CausesTest {
     var annotated = new NoRouteToHostException("null: /10.0.0.1:2380").initCause(new NoRouteToHostException());
     for (var failure : List.of(annotated, new IOException(annotated),
         new IOException(annotated.getMessage(), annotated), new IOException(new NoRouteToHostException()))) {
-      assertEquals("no route to host", Causes.ofConnection(failure));
+      assertEquals("no route to host", Causes.describeConnectionError(failure));
     }
     assertEquals("no route to host", Causes.of(annotated));
-    assertEquals("timed out", Causes.ofConnection(new IOException(new TimeoutException())));
+    assertEquals("timed out", Causes.describeConnectionError(new IOException(new TimeoutException())));
     assertEquals("watch failed: the connection was closed",
         Causes.of(new IOException("watch failed: null", new ClosedChannelException())));
     assertEquals("IllegalStateException", Causes.of(new IllegalStateException()));
@@ -84,8 +85,9 @@ final class CausesTest {
   @Test
   void a_wrong_clock_is_told_apart_from_a_wrong_authority() {
     var early = new CertPathValidatorException("validity", new CertificateNotYetValidException("NotBefore: tomorrow"));
-    assertTrue(Causes.ofConnection(new IOException(early)).contains("(NotBefore: tomorrow); set the clocks"));
-    assertTrue(Causes.ofConnection(new IOException(new CertPathValidatorException("signature")))
+    assertTrue(Causes.describeConnectionError(new IOException(early))
+        .contains("(NotBefore: tomorrow); set the clocks"));
+    assertTrue(Causes.describeConnectionError(new IOException(new CertPathValidatorException("signature")))
         .contains("another certificate authority"));
   }
 }

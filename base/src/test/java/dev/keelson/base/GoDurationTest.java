@@ -51,12 +51,12 @@ final class GoDurationTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "1", "abc", "1s2", "s", "1 s", ".s", "--1s", "300000000h"})
   void what_is_none_is_not_found(String text) {
-    assertEquals(Optional.empty(), GoDuration.find(text));
+    assertEquals(Optional.empty(), GoDuration.tryParse(text));
   }
 
   @Test
   void a_text_of_any_length_is_read() {
-    assertEquals(Optional.of(Duration.ofSeconds(1_000_000)), GoDuration.find("1s".repeat(1_000_000)));
+    assertEquals(Optional.of(Duration.ofSeconds(1_000_000)), GoDuration.tryParse("1s".repeat(1_000_000)));
   }
 
   @Property(tries = 500)

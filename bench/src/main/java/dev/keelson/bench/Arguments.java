@@ -13,25 +13,25 @@ import java.util.stream.Collectors;
 
 /** A command line. Each accessor removes the arguments that it reads. Only the main thread uses it. */
 final class Arguments {
-  private final List<String> left;
+  private final List<String> remaining;
 
   Arguments(List<String> words) {
-    left = new ArrayList<>(words);
+    remaining = new ArrayList<>(words);
   }
 
   Arguments(List<String> words, String command) {
     this(words);
-    left.remove(command);
+    remaining.remove(command);
   }
 
-  boolean has(String flag) {
-    return left.remove(flag);
+  boolean takeFlag(String flag) {
+    return remaining.remove(flag);
   }
 
   /** Takes {@code --name=value}, and returns the value. */
   Optional<String> value(String name) {
-    var found = left.stream().filter(word -> word.startsWith(name + "=")).findFirst();
-    found.ifPresent(left::remove);
+    var found = remaining.stream().filter(word -> word.startsWith(name + "=")).findFirst();
+    found.ifPresent(remaining::remove);
     return found.map(word -> word.substring(name.length() + 1));
   }
 
@@ -44,12 +44,12 @@ final class Arguments {
     return all;
   }
 
-  int number(String name, int otherwise) {
+  int number(String name, int defaultValue) {
     var text = value(name);
     if (text.isPresent() && !text.get().matches("[1-9]\\d{0,8}")) {
       throw new IllegalArgumentException(name + " must be a positive number, not " + text.get());
     }
-    return text.map(Integer::parseInt).orElse(otherwise);
+    return text.map(Integer::parseInt).orElse(defaultValue);
   }
 
   /** The parts that {@code --only} names, or all. */
@@ -89,9 +89,9 @@ final class Arguments {
     return Path.of(value("--data").orElse(System.getProperty("java.io.tmpdir")));
   }
 
-  void refuseOthers() {
-    if (!left.isEmpty()) {
-      throw new IllegalArgumentException("unknown argument " + left.getFirst());
+  void requireNoneLeft() {
+    if (!remaining.isEmpty()) {
+      throw new IllegalArgumentException("unknown argument " + remaining.getFirst());
     }
   }
 }

@@ -47,23 +47,23 @@ final class CampaignOptions {
   /** Returns whether the command has succeeded. */
   static boolean run(List<String> words, Report report) throws IOException, InterruptedException {
     var arguments = new Arguments(words, "campaign");
-    if (arguments.has("--help")) {
+    if (arguments.takeFlag("--help")) {
       report.document().accept(USAGE + Arrays.stream(Kind.values()).map(kind -> "  %-20s %s"
-          .formatted(kind.word() + " " + "ab".substring(0, kind.machines), kind.description))
+          .formatted(kind.keyword() + " " + "ab".substring(0, kind.machines), kind.description))
           .collect(Collectors.joining("\n")));
       return true;
     }
-    var limits = arguments.has("--safety-only") ? Limits.SAFETY : Limits.STRICT;
+    var limits = arguments.takeFlag("--safety-only") ? Limits.SAFETY : Limits.STRICT;
     var records = arguments.value("--judge").map(Path::of);
     if (records.isPresent()) {
-      arguments.refuseOthers();
+      arguments.requireNoneLeft();
       require(Files.isDirectory(records.get()), "--judge: " + records.get() + " is not a directory");
       return Campaign.judge(records.get(), limits, report);
     }
     var plan = plan(arguments);
-    boolean prints = arguments.has("--print");
+    boolean prints = arguments.takeFlag("--print");
     var deb = arguments.value("--deb").map(Path::of);
-    arguments.refuseOthers();
+    arguments.requireNoneLeft();
     if (prints) {
       report.document().accept(plan.toString().strip());
       return true;
@@ -74,7 +74,7 @@ final class CampaignOptions {
   }
 
   static Plan plan(Arguments arguments) throws IOException {
-    boolean witness = arguments.has("--witness");
+    boolean witness = arguments.takeFlag("--witness");
     var seed = arguments.value("--seed");
     var file = arguments.value("--plan").map(Path::of);
     var episodes = arguments.values("--episode");
@@ -90,7 +90,7 @@ final class CampaignOptions {
     int minutes = arguments.number("--minutes", 20);
     require(minutes <= 600, "--minutes must be at most 600");
     Set<Kind> kinds = arguments.value("--faults")
-        .map(names -> Arrays.stream(names.split(",", -1)).map(Kind::named).collect(Collectors.toSet()))
+        .map(names -> Arrays.stream(names.split(",", -1)).map(Kind::ofKeyword).collect(Collectors.toSet()))
         .orElse(EnumSet.allOf(Kind.class));
     return Planner.plan(Long.parseLong(seed.get()), minutes, witness, kinds);
   }

@@ -24,7 +24,7 @@ record FleetOptions(FleetBench bench, List<Contestant> sides, Comparison figures
   private static final int REST_SECONDS = 108;
 
   /** Returns the benchmark with its default sizes. */
-  static FleetBench usual(Path program, Path under) {
+  static FleetBench withDefaults(Path program, Path under) {
     return new FleetBench(program, under, NODES, PODS, idle(REST_SECONDS), Duration.ofMinutes(MINUTES),
         SystemTime.CLOCK, System.err::println);
   }
@@ -46,10 +46,10 @@ record FleetOptions(FleetBench bench, List<Contestant> sides, Comparison figures
       sides.add(baseline.isPresent() ? baseline.get() : kubernetes(arguments));
     }
     var bench = new FleetBench(ours.server().orElseThrow().program(), arguments.data(),
-        arguments.number("--nodes", NODES), arguments.has("--only=idle") ? 0 : arguments.number("--pods", PODS),
+        arguments.number("--nodes", NODES), arguments.takeFlag("--only=idle") ? 0 : arguments.number("--pods", PODS),
         idle(arguments.number("--rest", REST_SECONDS)), Duration.ofMinutes(arguments.number("--minutes", MINUTES)),
         SystemTime.CLOCK, report.progress());
-    arguments.refuseOthers();
+    arguments.requireNoneLeft();
     var other = side.equals("keelson") ? "Kubernetes" : sides.getLast().serverName();
     return new FleetOptions(bench, sides, new Comparison(ours.serverName(), other, report.progress()), report);
   }

@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 /** The command line of {@code ./dev bench growth}. */
 record GrowthOptions(List<Contestant> sides, Path under, Sizes sizes, Set<Part> parts, int rounds) {
   /** The sizes of a discarded first run, which warms up the load generator. */
-  private static final Sizes SCRATCH = new Sizes(List.of(100_000), List.of(1_000), List.of(2_000), 20);
+  private static final Sizes WARM_UP_SIZES = new Sizes(List.of(100_000), List.of(1_000), List.of(2_000), 20);
 
   static GrowthOptions parse(List<String> words) {
     var arguments = new Arguments(words, "growth");
-    boolean quick = arguments.has("--quick");
+    boolean quick = arguments.takeFlag("--quick");
     int megabytes = arguments.number("--megabytes", quick ? 200 : 1_000);
     var sizes = quick
         ? new Sizes(List.of(100_000, 1_000_000), List.of(1_000, 5_000), List.of(1_000, 10_000), megabytes)
@@ -34,7 +34,7 @@ record GrowthOptions(List<Contestant> sides, Path under, Sizes sizes, Set<Part> 
     var sides = Stream.concat(Stream.of(arguments.ours()), arguments.baseline().stream()).toList();
     var options = new GrowthOptions(
         sides, arguments.data(), sizes, arguments.only(Part.class), arguments.number("--rounds", 1));
-    arguments.refuseOthers();
+    arguments.requireNoneLeft();
     return options;
   }
 
@@ -42,19 +42,19 @@ record GrowthOptions(List<Contestant> sides, Path under, Sizes sizes, Set<Part> 
     for (var part : EnumSet.copyOf(parts)) {
       if (sides.size() > 1) {
         report.progress().accept("warming up the load generator");
-        bench(sides.getLast(), SCRATCH, _ -> { }).run(part);
+        bench(sides.getLast(), WARM_UP_SIZES, _ -> { }).run(part);
       }
       var all = new ArrayList<Step>();
-      var figures = new Comparison(sides.getFirst().name(), sides.getLast().name(), _ -> { });
+      var comparison = new Comparison(sides.getFirst().name(), sides.getLast().name(), _ -> { });
       for (int round = 0; round < rounds; round++) {
         for (var side : round % 2 == 0 ? sides : sides.reversed()) {
           var steps = bench(side, sizes, report.progress()).run(part);
-          steps.forEach(step -> step.addTo(figures, side.name()));
+          steps.forEach(step -> step.addTo(comparison, side.name()));
           all.addAll(steps);
         }
       }
       report.table("Growth: " + part.name().toLowerCase(Locale.ROOT), "One new member. Lower is better.",
-          sides.size() == 1 ? Step.table(all) : figures.table());
+          sides.size() == 1 ? Step.table(all) : comparison.table());
     }
   }
 

@@ -16,8 +16,8 @@ import dev.keelson.bench.load.Workloads;
 import dev.keelson.bench.measure.Batch;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.peer.Contestant;
-import dev.keelson.bench.peer.Peer;
-import dev.keelson.bench.report.Page;
+import dev.keelson.bench.peer.ServerProgram;
+import dev.keelson.bench.report.PerformancePage;
 import dev.keelson.bench.report.Report;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -106,8 +106,8 @@ final class Options {
 
   static Suite parse(List<String> words, Report report) throws IOException, InterruptedException {
     var arguments = new Arguments(words);
-    boolean quick = arguments.has("--quick");
-    boolean page = arguments.has("--page");
+    boolean quick = arguments.takeFlag("--quick");
+    boolean page = arguments.takeFlag("--page");
     var only = arguments.value("--only");
     var chosen = only.map(Options::names).orElse(Set.copyOf(DEFAULT_PARTS));
     var tls = arguments.value("--tls");
@@ -120,14 +120,14 @@ final class Options {
     var ours = arguments.ours();
     var baseline = arguments.baseline();
     var theirs = baseline.isPresent() ? baseline.get() : upstream(arguments, kubernetes);
-    arguments.refuseOthers();
+    arguments.requireNoneLeft();
     if (page && (only.isPresent() || tls.isPresent() || baseline.isPresent())) {
       throw new IllegalArgumentException("--page cannot be combined with --only, --tls or --against");
     }
     if (kubernetes.isEmpty() && (page || chosen.contains("apiserver"))) {
       throw new IllegalArgumentException("--page and --only=apiserver need --kubernetes=DIRECTORY");
     }
-    var contest = new Contest(ours, theirs, plan, SystemTime.CLOCK, report, new Page());
+    var contest = new Contest(ours, theirs, plan, SystemTime.CLOCK, report, new PerformancePage());
     var others = new LinkedHashMap<String, Suite.Part>();
     others.put("idle", new IdleMembers(contest, tlsModes)::run);
     others.put("single", new SingleMember(contest, quick ? 50_000 : 1_000_000)::run);
@@ -136,7 +136,8 @@ final class Options {
     others.put("pods", new Rollouts(contest, nodes, pods)::run);
     others.put("takeover", new Takeover(contest)::run);
     kubernetes.ifPresent(programs -> others.put(
-        "apiserver", new UpstreamCreates(contest, new Peer("Kubernetes", programs.resolve("kube-apiserver")))::run));
+        "apiserver",
+        new UpstreamCreates(contest, new ServerProgram("Kubernetes", programs.resolve("kube-apiserver")))::run));
     others.keySet().retainAll(chosen);
     var parts = loads(contest, chosen, batches, tlsModes);
     parts.putAll(others);

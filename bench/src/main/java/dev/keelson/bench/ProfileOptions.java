@@ -5,7 +5,7 @@ import dev.keelson.bench.load.Workloads;
 import dev.keelson.bench.measure.Batch;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.measure.Workload;
-import dev.keelson.bench.peer.Peer;
+import dev.keelson.bench.peer.ServerProgram;
 import dev.keelson.bench.profile.ProfileBench;
 import dev.keelson.bench.report.Table;
 import java.io.IOException;
@@ -35,24 +35,24 @@ record ProfileOptions(
     }
     var options = new ProfileOptions(program, arguments.benchmark(), arguments.data(), workload, apiserver,
         Duration.ofSeconds(arguments.number("--seconds", 15)));
-    arguments.refuseOthers();
+    arguments.requireNoneLeft();
     return options;
   }
 
   List<Table> run() throws IOException, InterruptedException {
-    var bench = new ProfileBench(new Peer("keelson", program), new Window(Duration.ZERO, measured), under,
+    var bench = new ProfileBench(new ServerProgram("keelson", program), new Window(Duration.ZERO, measured), under,
         SystemTime.CLOCK, System.err::println);
     if (workload.equals(CREATES)) {
-      return bench.ofCreates();
+      return bench.profileApiCreates();
     }
     if (workload.equals(PODS)) {
-      return bench.ofPods(FleetOptions.usual(program, under));
+      return bench.profileRollout(FleetOptions.withDefaults(program, under));
     }
     if (apiserver.isPresent()) {
-      return bench.ofUpstream(new Peer("kube-apiserver", apiserver.get()));
+      return bench.profileUpstream(new ServerProgram("kube-apiserver", apiserver.get()));
     }
     var all = Workloads.all(benchmark).stream().map(Batch::load).toList();
-    return bench.of(all.stream().filter(each -> each.name().equals(workload)).findFirst()
+    return bench.profileStore(all.stream().filter(each -> each.name().equals(workload)).findFirst()
         .orElseThrow(() -> new IllegalArgumentException("--only: unknown name " + workload + "; choose from "
             + all.stream().map(Workload::name).collect(Collectors.joining(", ")) + ", "
             + String.join(", ", CREATES, PODS, UPSTREAM))));

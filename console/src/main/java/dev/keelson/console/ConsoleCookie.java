@@ -34,7 +34,7 @@ public final class ConsoleCookie {
     return new ConsoleCookie("login", "Lax");
   }
 
-  /** The cookie's value. It may authenticate only a request that has passed the {@link RequestCheck}. */
+  /** The cookie's value. It may authenticate only a request that has passed the {@link CsrfCheck}. */
   public Optional<String> read(HttpCall call) {
     var start = name(call) + "=";
     return call.headers("cookie").stream().flatMap(ConsoleCookie::pairs).filter(pair -> pair.startsWith(start))

@@ -52,22 +52,22 @@ public final class ConsoleFiles {
   }
 
   /** Serves a {@linkplain #isConsolePath console path}. All paths but assets get the single-page app. */
-  public void answer(HttpCall call) {
+  public void serve(HttpCall call) {
     if (!call.method().equals("GET") && !call.method().equals("HEAD")) {
-      text(call, 405, "method not allowed", new Header("Allow", "GET, HEAD"));
+      respondText(call, 405, "method not allowed", new Header("Allow", "GET, HEAD"));
     } else if (call.path().equals(BARE_ROOT)) {
-      text(call, 302, "the console is at " + ROOT, new Header("Location", ROOT));
+      respondText(call, 302, "the console is at " + ROOT, new Header("Location", ROOT));
     } else if (call.path().startsWith(ASSETS)) {
-      asset(call, call.path().substring(ASSETS.length()));
+      serveAsset(call, call.path().substring(ASSETS.length()));
     } else {
-      page(call);
+      servePage(call);
     }
   }
 
-  private void page(HttpCall call) {
+  private void servePage(HttpCall call) {
     var template = read("index.html");
     if (template.isEmpty()) {
-      text(call, 404, "this build does not contain the console's files");
+      respondText(call, 404, "this build does not contain the console's files");
       return;
     }
     var bytes = new byte[NONCE_BYTES];
@@ -77,11 +77,11 @@ public final class ConsoleFiles {
     call.respond(200, "text/html; charset=utf-8", html.getBytes(UTF_8), SecurityHeaders.page(nonce));
   }
 
-  private void asset(HttpCall call, String name) {
+  private void serveAsset(HttpCall call, String name) {
     var matcher = ASSET_NAME.matcher(name);
     var compressed = matcher.matches() ? read("assets/" + name + ".gz") : Optional.<byte[]>empty();
     if (compressed.isEmpty()) {
-      text(call, 404, "no such file; if the server was upgraded, reload the page");
+      respondText(call, 404, "no such file; if the server was upgraded, reload the page");
       return;
     }
     var headers = SecurityHeaders.asset();
@@ -111,7 +111,7 @@ public final class ConsoleFiles {
     }
   }
 
-  private static void text(HttpCall call, int status, String text, Header... more) {
+  private static void respondText(HttpCall call, int status, String text, Header... more) {
     var headers = SecurityHeaders.data();
     headers.addAll(List.of(more));
     call.respond(status, "text/plain; charset=utf-8", (text + "\n").getBytes(UTF_8), headers);

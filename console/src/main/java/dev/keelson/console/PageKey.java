@@ -7,7 +7,7 @@ import java.security.MessageDigest;
 import java.util.List;
 
 /**
- * Binds a session to a random key that the page sends in {@link RequestCheck#HEADER} with the login and every request.
+ * Binds a session to a random key that the page sends in {@link CsrfCheck#HEADER} with the login and every request.
  * Browsers send the cookie to every port of the host, such as a node port or a port-forward. Only the console's origin
  * can read the key, so the cookie is useless on those ports.
  */
@@ -22,7 +22,7 @@ public final class PageKey {
   private PageKey() {}
 
   public static String of(HttpCall call) {
-    var key = call.header(RequestCheck.HEADER)
+    var key = call.header(CsrfCheck.HEADER)
         .or(() -> call.query().getOrDefault(PARAMETER, List.of()).stream().findFirst()).orElse(NONE);
     return key.substring(0, Math.min(key.length(), CHARACTERS_MAX));
   }

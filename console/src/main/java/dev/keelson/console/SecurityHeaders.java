@@ -15,18 +15,18 @@ public final class SecurityHeaders {
       new Header("Cross-Origin-Resource-Policy", "same-origin"));
 
   /** The policy for responses that are not meant to be opened as a page, such as an SVG image. */
-  private static final Header NOTHING = new Header(POLICY, "default-src 'none'; frame-ancestors 'none'");
+  private static final Header DENY_ALL = new Header(POLICY, "default-src 'none'; frame-ancestors 'none'");
 
   private SecurityHeaders() {}
 
   /** Returns the headers for a session's data, which must not be cached. */
   public static List<Header> data() {
-    return with(NOTHING, new Header(CACHE, "no-store"));
+    return with(DENY_ALL, new Header(CACHE, "no-store"));
   }
 
   /** Returns the headers for a file whose name contains the hash of its content. */
   static List<Header> asset() {
-    return with(NOTHING, new Header(CACHE, "public, max-age=31536000, immutable"),
+    return with(DENY_ALL, new Header(CACHE, "public, max-age=31536000, immutable"),
         new Header("Vary", "Accept-Encoding"));
   }
 

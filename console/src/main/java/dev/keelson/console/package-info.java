@@ -3,7 +3,7 @@
  * of a request's origin.
  *
  * <p>Start at {@link dev.keelson.console.ConsoleFiles}, {@link dev.keelson.console.ConsoleCookie} and
- * {@link dev.keelson.console.RequestCheck}. They run on the threads of requests, and are thread-safe.
+ * {@link dev.keelson.console.CsrfCheck}. They run on the threads of requests, and are thread-safe.
  *
  * <p>Must not know: Kubernetes, etcd, users, where sessions are stored.
  */

@@ -15,7 +15,7 @@ final class ConsoleFilesTest {
 
   private Exchange send(String method, String target, String... headers) {
     var exchange = new Exchange("https", method, target, headers);
-    files.answer(exchange.call);
+    files.serve(exchange.call);
     return exchange;
   }
 

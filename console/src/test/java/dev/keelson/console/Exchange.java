@@ -1,7 +1,6 @@
 package dev.keelson.console;
 
-import dev.keelson.serving.http.Answer;
-import dev.keelson.serving.http.AnswerStream;
+import dev.keelson.serving.http.BufferedResponse;
 import dev.keelson.serving.http.ClientIdentity;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.HttpCall;
@@ -9,6 +8,7 @@ import dev.keelson.serving.http.Replier;
 import dev.keelson.serving.http.Request;
 import dev.keelson.serving.http.RequestHeaders;
 import dev.keelson.serving.http.RequestTarget;
+import dev.keelson.serving.http.ResponseStream;
 import dev.keelson.serving.http.Tunnel;
 import dev.keelson.serving.http.WebSocket;
 import java.net.InetAddress;
@@ -26,7 +26,7 @@ final class Exchange implements RequestHeaders, Replier {
   final HttpCall call;
 
   private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-  private final List<Answer> answers = new ArrayList<>();
+  private final List<BufferedResponse> answers = new ArrayList<>();
 
   /** Each header is written as {@code NAME: VALUE}. */
   Exchange(String scheme, String method, String target, String... lines) {
@@ -40,7 +40,7 @@ final class Exchange implements RequestHeaders, Replier {
         new ClientIdentity(client, scheme.equals("https"), List.of(), Optional.empty()), this);
   }
 
-  Answer answer() {
+  BufferedResponse answer() {
     return answers.getFirst();
   }
 
@@ -67,12 +67,12 @@ final class Exchange implements RequestHeaders, Replier {
   }
 
   @Override
-  public void reply(Answer answer) {
+  public void reply(BufferedResponse answer) {
     answers.add(answer);
   }
 
   @Override
-  public AnswerStream begin(Answer head, boolean finite) {
+  public ResponseStream begin(BufferedResponse head, boolean finite) {
     throw new UnsupportedOperationException();
   }
 
@@ -88,12 +88,12 @@ final class Exchange implements RequestHeaders, Replier {
   }
 
   @Override
-  public Tunnel upgrade(Answer head) {
+  public Tunnel upgrade(BufferedResponse head) {
     throw new UnsupportedOperationException();
   }
 
   @Override
-  public WebSocket openWebSocket(Answer head) {
+  public WebSocket openWebSocket(BufferedResponse head) {
     throw new UnsupportedOperationException();
   }
 }

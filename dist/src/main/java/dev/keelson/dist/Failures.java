@@ -20,20 +20,20 @@ final class Failures {
   private Failures() {}
 
   static int report(Exception failure, CommandLine command, ParseResult parsed) throws Exception {
-    if (failure instanceof ConfigException refused && UsageMistakes.isAmong(refused)) {
-      return UsageMistakes.report(refused, command);
+    if (failure instanceof ConfigException refused && UsageErrors.isUsageError(refused)) {
+      return UsageErrors.report(refused, command);
     }
     command.getErr().println(command.getCommandSpec().qualifiedName() + ": "
-        + sentence(failure).orElseThrow(() -> failure));
+        + userMessage(failure).orElseThrow(() -> failure));
     return FAILED;
   }
 
-  static Optional<String> sentence(Throwable failure) {
+  static Optional<String> userMessage(Throwable failure) {
     return switch (failure) {
       case UserError _, ConfigException _, DirectoryException _ -> Optional.ofNullable(failure.getMessage());
       case IOException _ -> Optional.of(Causes.of(failure));
       case UncheckedIOException _, CompletionException _ ->
-          Optional.ofNullable(failure.getCause()).flatMap(Failures::sentence);
+          Optional.ofNullable(failure.getCause()).flatMap(Failures::userMessage);
       case Unreachable _ -> Optional.of("cannot reach " + failure.getMessage()
           + (String.valueOf(failure.getMessage()).contains(";") ? "" : "; check that the server is running"));
       case Refusal refusal -> Optional.of(refusal.text() + remedy(refusal));

@@ -25,7 +25,7 @@ final class HelpCommand implements Runnable {
     for (var name : names) {
       var next = command.getSubcommands().get(name);
       if (next == null) {
-        throw new ParameterException(command, UsageMistakes.unknown(command, name));
+        throw new ParameterException(command, UsageErrors.unknown(command, name));
       }
       command = next;
     }

@@ -117,7 +117,7 @@ public final class Main implements Callable<Integer> {
   public Integer call() {
     var keelson = requireNonNull(spec).commandLine();
     keelson.usage(keelson.getErr());
-    return UsageMistakes.EXIT_CODE;
+    return UsageErrors.EXIT_CODE;
   }
 
   public static void main(String[] args) throws IOException, InterruptedException {
@@ -144,21 +144,21 @@ public final class Main implements Callable<Integer> {
     var name = words.isEmpty() ? "" : words.getFirst();
     var rest = words.stream().skip(1).toList();
     if (name.equals("kubectl") && !rest.equals(List.of("--help")) && !rest.equals(List.of("-h"))) {
-      return withReports(new CommandLine(KubectlCommand.with(rest))).execute();
+      return withErrorHandlers(new CommandLine(KubectlCommand.with(rest))).execute();
     }
     // lib/upgrade.sh calls this. It is no subcommand, so that help and completion do not offer it.
     if (name.equals(HealthWait.NAME)) {
-      return withReports(new CommandLine(new HealthWait())).execute(rest.toArray(String[]::new));
+      return withErrorHandlers(new CommandLine(new HealthWait())).execute(rest.toArray(String[]::new));
     }
     // lib/lab/bin/minikube calls this. It is no subcommand, because it exists only in the shell of "keelson lab".
     var minikube = name.equals("minikube") ? Minikube.commandLine(System.getenv(), Main::execute)
         : Optional.<CommandLine>empty();
-    return minikube.isPresent() ? withReports(minikube.get()).execute(rest.toArray(String[]::new))
+    return minikube.isPresent() ? withErrorHandlers(minikube.get()).execute(rest.toArray(String[]::new))
         : commandLine(neededFor(name)).execute(words.toArray(String[]::new));
   }
 
-  private static CommandLine withReports(CommandLine command) {
-    return command.setParameterExceptionHandler(UsageMistakes::report).setExecutionExceptionHandler(Failures::report);
+  private static CommandLine withErrorHandlers(CommandLine command) {
+    return command.setParameterExceptionHandler(UsageErrors::report).setExecutionExceptionHandler(Failures::report);
   }
 
   /** Returns the commands to register. Registering all takes picocli a second, longer than most commands run. */
@@ -174,7 +174,7 @@ public final class Main implements Callable<Integer> {
   private static CommandLine commandLine(List<Class<?>> commands) {
     var keelson = new CommandLine(new Main());
     commands.forEach(keelson::addSubcommand);
-    withReports(keelson).setHelpFactory(WholeWordHelp::new);
+    withErrorHandlers(keelson).setHelpFactory(WholeWordHelp::new);
     for (var command : keelson.getSubcommands().values()) {
       command.getCommandSpec().versionProvider(new Versions()).usageMessage().abbreviateSynopsis(true);
     }

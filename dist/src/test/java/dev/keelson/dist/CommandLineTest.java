@@ -88,8 +88,8 @@ final class CommandLineTest {
 
   @Test
   void a_bug_is_not_worded_as_a_mistake() {
-    assertEquals(Optional.empty(), Failures.sentence(new NumberFormatException("x")));
-    assertEquals(Optional.empty(), Failures.sentence(new IllegalStateException("x", new IOException("y"))));
+    assertEquals(Optional.empty(), Failures.userMessage(new NumberFormatException("x")));
+    assertEquals(Optional.empty(), Failures.userMessage(new IllegalStateException("x", new IOException("y"))));
   }
 
   /** Otherwise the store would take a server's proxy requests for root's own. */

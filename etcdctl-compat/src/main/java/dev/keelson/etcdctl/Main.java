@@ -1,7 +1,7 @@
 package dev.keelson.etcdctl;
 
 import dev.keelson.etcdctl.terminal.ExitCode;
-import dev.keelson.etcdctl.terminal.Started;
+import dev.keelson.etcdctl.terminal.ProcessInputs;
 import dev.keelson.etcdctl.terminal.Terminal;
 import dev.keelson.etcdctl.v2.V2Program;
 import dev.keelson.etcdctl.v3.V3Program;
@@ -13,7 +13,7 @@ public final class Main {
 
   public static void main(String[] arguments) {
     var terminal = Terminal.ofThisProcess();
-    var code = terminal.run(() -> run(Started.arguments(arguments), terminal));
+    var code = terminal.run(() -> run(ProcessInputs.arguments(arguments), terminal));
     // exit() would initialize a logger first, which takes 3 ms, and wait for the shutdown hook of lock and elect.
     Runtime.getRuntime().halt(code);
   }

@@ -1,7 +1,7 @@
 package dev.keelson.etcdutl;
 
 import dev.keelson.api.etcd.member.DirectoryException;
-import dev.keelson.api.etcd.offline.Copy;
+import dev.keelson.api.etcd.offline.DataDirectoryCopy;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.command.Flag;
@@ -26,20 +26,20 @@ final class BackupCommand {
             Flag.text("wal-dir", "", "the member's --wal-dir, if it has one"),
             Flag.text("backup-dir", "", "directory to write the backup to"),
             Flag.text("backup-wal-dir", "", "separate directory for the backup's Raft log"),
-            Flag.truth("with-v3", "no effect: v3 keys are always included")),
+            Flag.bool("with-v3", "no effect: v3 keys are always included")),
         List.of("etcdutl backup --data-dir /var/lib/keelson/m1 --backup-dir /backup/m1"), BackupCommand::run);
   }
 
   private static void run(Job job) throws IOException, DirectoryException {
     try {
-      new Copy(Path.of(job.arguments().text("backup-dir")), job.path("backup-wal-dir"))
-          .of(Path.of(job.arguments().text("data-dir")), job.path("wal-dir"));
+      new DataDirectoryCopy(Path.of(job.arguments().text("backup-dir")), job.path("backup-wal-dir"))
+          .copyFrom(Path.of(job.arguments().text("data-dir")), job.path("wal-dir"));
     } catch (IOException | DirectoryException refused) {
       if (!job.forEtcdctl()) {
         throw refused;
       }
       var now = SystemTime.CLOCK.instant().atZone(ZoneId.systemDefault());
-      job.terminal().complain(LOG_TIME.format(now) + " I | " + refused.getMessage());
+      job.terminal().printError(LOG_TIME.format(now) + " I | " + refused.getMessage());
       throw Failure.silent(ExitCode.ERROR);
     }
   }

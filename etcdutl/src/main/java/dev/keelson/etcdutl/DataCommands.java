@@ -36,7 +36,7 @@ final class DataCommands {
         new Command<>("migrate", "--data-dir {dir} --target-version {X.Y}",
             "Change the storage version of a data directory written by etcd",
             List.of(DATA, Flag.text("target-version", "", "etcd version that will read the data: 3.5, 3.6 or 3.7"),
-                Flag.truth("force", "downgrade even though the WAL may contain entries of the newer version")),
+                Flag.bool("force", "downgrade even though the WAL may contain entries of the newer version")),
             List.of("etcdutl migrate --data-dir /var/lib/etcd --target-version 3.6"), DataCommands::migrate),
         MigrateV2Command.command(),
         new Command<>("version", "", "Print version information", List.of(), List.of("etcdutl version"), job -> {
@@ -84,7 +84,7 @@ final class DataCommands {
     if (!VERSIONS.contains(target)) {
       throw Failure.badArguments("target version \"" + target + "\" not supported. Give \"3.5\", \"3.6\" or \"3.7\"");
     }
-    if (stopped.isOurs()) {
+    if (stopped.hasKeelsonStore()) {
       job.log("this is Keelson's data, which needs no migration", "data-dir", stopped.dataDirectory());
       return;
     }
@@ -93,8 +93,8 @@ final class DataCommands {
       job.log("storage version up-to-date", "storage-version", current);
       return;
     }
-    boolean back = !VERSIONS.contains(current) || VERSIONS.indexOf(target) < VERSIONS.indexOf(current);
-    if (back && !job.arguments().truth("force")) {
+    boolean isDowngrade = !VERSIONS.contains(current) || VERSIONS.indexOf(target) < VERSIONS.indexOf(current);
+    if (isDowngrade && !job.arguments().bool("force")) {
       throw Failure.error("cannot downgrade storage: member/wal is not checked and may contain entries"
           + " that etcd " + target + " cannot read. Restore a snapshot with that version instead, or use --force");
     }

@@ -9,7 +9,7 @@ import dev.keelson.etcdctl.command.Flag;
 import dev.keelson.etcdctl.command.UsageException;
 import dev.keelson.etcdctl.terminal.ExitCode;
 import dev.keelson.etcdctl.terminal.Failure;
-import dev.keelson.etcdctl.terminal.Started;
+import dev.keelson.etcdctl.terminal.ProcessInputs;
 import dev.keelson.etcdctl.terminal.Terminal;
 import dev.keelson.etcdctl.v3.session.GlobalFlags;
 import java.io.IOException;
@@ -36,7 +36,7 @@ public final class Etcdutl {
 
   public static void main(String[] arguments) {
     var terminal = Terminal.ofThisProcess();
-    int code = terminal.run(() -> run(Started.arguments(arguments), terminal));
+    int code = terminal.run(() -> run(ProcessInputs.arguments(arguments), terminal));
     System.exit(code);
   }
 
@@ -52,20 +52,20 @@ public final class Etcdutl {
           return execute(command, path, global, terminal, forEtcdctl);
         }
       }
-      return page(name, path.firstWord(global), terminal);
+      return printOverview(name, path.firstWord(global), terminal);
     } catch (Failure failure) {
       if (!failure.text().isEmpty()) {
-        terminal.complain("Error: " + failure.text());
+        terminal.printError("Error: " + failure.text());
       }
       return failure.exitCode();
     } catch (NoSuchFileException missing) {
-      terminal.complain("Error: stat " + missing.getFile() + ": no such file or directory");
+      terminal.printError("Error: stat " + missing.getFile() + ": no such file or directory");
       return ExitCode.ERROR;
     } catch (IOException | DirectoryException refused) {
-      terminal.complain("Error: " + refused.getMessage());
+      terminal.printError("Error: " + refused.getMessage());
       return ExitCode.ERROR;
     } catch (Exception fault) {
-      terminal.complain("Error: " + fault);
+      terminal.printError("Error: " + fault);
       return ExitCode.ERROR;
     }
   }
@@ -78,23 +78,23 @@ public final class Etcdutl {
     flags.add(GlobalFlags.HELP);
     try {
       var read = new CommandLineReader(flags).read(path.rest());
-      if (read.truth("help")) {
+      if (read.bool("help")) {
         usage(command, terminal);
       } else {
         command.action().run(new Job(read, terminal, forEtcdctl));
       }
       return ExitCode.SUCCESS;
-    } catch (UsageException wrong) {
-      terminal.complain("Error: " + wrong.text());
+    } catch (UsageException invalid) {
+      terminal.printError("Error: " + invalid.text());
       usage(command, terminal);
       return ExitCode.ERROR;
     }
   }
 
   private static Optional<String> complete(List<String> words) {
-    var begun = String.join(" ", words);
+    var prefix = String.join(" ", words);
     return COMMANDS.stream().map(Command::path)
-        .filter(path -> path.equals(begun) || path.startsWith(begun + " "))
+        .filter(path -> path.equals(prefix) || path.startsWith(prefix + " "))
         .findFirst().map(_ -> words.getLast());
   }
 
@@ -113,10 +113,10 @@ public final class Etcdutl {
         ? " (default: " + flag.initial() + ")" : "";
   }
 
-  private static int page(String group, String word, Terminal terminal) {
+  private static int printOverview(String group, String word, Terminal terminal) {
     if (group.isEmpty() && !word.isEmpty() && !word.equals("help")) {
-      terminal.complain("Error: unknown command " + GoQuote.quote(word) + " for \"etcdutl\"");
-      terminal.complain("Run 'etcdutl --help' for usage.");
+      terminal.printError("Error: unknown command " + GoQuote.quote(word) + " for \"etcdutl\"");
+      terminal.printError("Run 'etcdutl --help' for usage.");
       return ExitCode.ERROR;
     }
     terminal.out().println("Usage:    etcdutl COMMAND");

@@ -36,13 +36,13 @@ record Job(Arguments arguments, Terminal terminal, boolean forEtcdctl) {
   }
 
   /** Logs a line in the format of etcd's tools. */
-  void log(String what, String about, Object value) {
-    log(what, "\"" + about + "\": \"" + value + "\"");
+  void log(String message, String key, Object value) {
+    log(message, "\"" + key + "\": \"" + value + "\"");
   }
 
   /** @param fields the members of a JSON object */
-  void log(String what, String fields) {
+  void log(String message, String fields) {
     var now = SystemTime.CLOCK.instant().truncatedTo(ChronoUnit.SECONDS);
-    terminal.complain(now + "\tinfo\t" + what + "\t{" + fields + "}");
+    terminal.printError(now + "\tinfo\t" + message + "\t{" + fields + "}");
   }
 }

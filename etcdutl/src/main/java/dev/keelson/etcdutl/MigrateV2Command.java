@@ -19,7 +19,7 @@ final class MigrateV2Command {
     return new Command<>("migrate-v2", "--data-dir {dir}", "Copy the v2 keys of a stopped member to v3 keys",
         List.of(Flag.text("data-dir", "", "data directory of a stopped member"),
             Flag.text("wal-dir", "", "the member's --wal-dir, if it has one"),
-            Flag.truth("no-ttl", "skip keys that have a TTL"),
+            Flag.bool("no-ttl", "skip keys that have a TTL"),
             Flag.text("transformer", "", "program that converts v2 nodes to v3 keys (default: built-in conversion)")),
         List.of("etcdutl migrate-v2 --data-dir /var/lib/keelson/m1"), MigrateV2Command::run);
   }
@@ -30,7 +30,7 @@ final class MigrateV2Command {
     if (transformer.isEmpty()) {
       job.terminal().out().println("using default transformer");
     }
-    boolean migrated = new V2Migration(directory, job.path("wal-dir"), !job.arguments().truth("no-ttl"), transformer,
+    boolean migrated = new V2Migration(directory, job.path("wal-dir"), !job.arguments().bool("no-ttl"), transformer,
         SystemTime.CLOCK.unixNanos()).run();
     job.terminal().out().println(migrated ? "finished transforming keys" : "no v2 keys to migrate");
   }

@@ -5,7 +5,7 @@ import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.member.Bootstrap;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.api.etcd.member.Identity;
-import dev.keelson.api.etcd.offline.Database;
+import dev.keelson.api.etcd.offline.EtcdDatabase;
 import dev.keelson.api.etcd.offline.Snapshot;
 import dev.keelson.api.etcd.offline.StoppedMember;
 import dev.keelson.base.GoQuote;
@@ -31,9 +31,9 @@ final class SnapshotCommands {
       Flag.text("initial-cluster", "default=http://localhost:2380", "all members, as comma-separated NAME=PEER-URL"),
       Flag.text("initial-cluster-token", "etcd-cluster", "token unique to the new cluster, the same on all members"),
       Flag.text("initial-advertise-peer-urls", "http://localhost:2380", "peer URLs of the restored member"),
-      Flag.truth("skip-hash-check", "skip the checksum; required for a file copied from a data directory"),
+      Flag.bool("skip-hash-check", "skip the checksum; required for a file copied from a data directory"),
       Flag.unsigned("bump-revision", 0, "add this number to the restored revision; requires --mark-compacted"),
-      Flag.truth("mark-compacted", "mark all earlier revisions as compacted; requires --bump-revision"),
+      Flag.bool("mark-compacted", "mark all earlier revisions as compacted; requires --bump-revision"),
       Flag.unsigned("initial-memory-map-size", 0, "accepted for compatibility; has no effect"));
 
   private SnapshotCommands() {}
@@ -50,7 +50,7 @@ final class SnapshotCommands {
   private static void status(Job job) throws IOException {
     var file = Path.of(job.file("snapshot status"));
     StoppedMember.refuseImported(file);
-    var status = new Database(file).status();
+    var status = new EtcdDatabase(file).status();
     var hash = Integer.toUnsignedString(status.hash());
     var values = new ArrayList<>(List.of(
         new Value("hash", "Hash", "hash", Integer.toHexString(status.hash()), hash),
@@ -68,7 +68,7 @@ final class SnapshotCommands {
     var flags = job.arguments();
     var file = job.file("snapshot restore");
     long bump = flags.number("bump-revision");
-    if (bump > 0 != flags.truth("mark-compacted")) {
+    if (bump > 0 != flags.bool("mark-compacted")) {
       throw Failure.badArguments("--mark-compacted required if --revision-bump > 0");
     }
     var directory = Path.of(flags.text("data-dir").isEmpty() ? flags.text("name") + ".etcd" : flags.text("data-dir"));
@@ -79,7 +79,7 @@ final class SnapshotCommands {
     StoppedMember.requireCurrent(Path.of(file));
     job.log("restoring snapshot", "path", file);
     var member = member(flags);
-    new Snapshot(Path.of(file)).restore(directory, member, !flags.truth("skip-hash-check"), bump);
+    new Snapshot(Path.of(file)).restore(directory, member, !flags.bool("skip-hash-check"), bump);
     logMembers(job, member.identity());
     job.log("restored snapshot", "data-dir", directory);
   }
@@ -104,8 +104,8 @@ final class SnapshotCommands {
             settings.member().name(), cluster.peerUrls(), cluster.initial().peerUrls(), cluster.token());
       }
       throw new IllegalStateException("the restore flags were not parsed as member settings");
-    } catch (ConfigException wrong) {
-      throw Failure.error(String.valueOf(wrong.getMessage()));
+    } catch (ConfigException invalid) {
+      throw Failure.error(String.valueOf(invalid.getMessage()));
     }
   }
 }

@@ -13,15 +13,15 @@ public final class Directories {
   private Directories() {}
 
   /** Returns the directory for {@code up} and {@code down}. Non-root users have their own, for hollow nodes. */
-  public static Path toChange(Optional<Path> given) {
-    return real(given.or(Directories::ofVariable)
+  public static Path forWriting(Optional<Path> given) {
+    return real(given.or(Directories::fromEnvironment)
         .orElseGet(() -> Account.isRoot() ? SYSTEM : Account.home().resolve(".local/state/keelson-local")));
   }
 
   /** Returns the directory for read-only commands, which fall back to root's cluster or that of {@code ./dev up}. */
-  static Path toRead(Optional<Path> given) {
-    var own = toChange(given);
-    if (given.isPresent() || ofVariable().isPresent() || SavedSettings.exist(own)) {
+  static Path forReading(Optional<Path> given) {
+    var own = forWriting(given);
+    if (given.isPresent() || fromEnvironment().isPresent() || SavedSettings.exist(own)) {
       return own;
     }
     var home = LocalCluster.home();
@@ -32,7 +32,7 @@ public final class Directories {
     return SavedSettings.exist(run) ? run : real(SYSTEM);
   }
 
-  private static Optional<Path> ofVariable() {
+  private static Optional<Path> fromEnvironment() {
     return Optional.ofNullable(System.getenv("KEELSON_RUN")).filter(value -> !value.isEmpty()).map(Path::of);
   }
 

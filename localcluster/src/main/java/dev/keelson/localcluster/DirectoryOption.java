@@ -21,7 +21,7 @@ public final class DirectoryOption {
   }
 
   public LocalCluster require() {
-    return find().orElseThrow(() -> new UserError("there is no local cluster in " + Directories.toRead(given())
+    return find().orElseThrow(() -> new UserError("there is no local cluster in " + Directories.forReading(given())
         + ": create one with \"sudo keelson up\", or name its directory with --dir"));
   }
 }

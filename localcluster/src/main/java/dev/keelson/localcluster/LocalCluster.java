@@ -27,7 +27,7 @@ public record LocalCluster(Layout layout) {
 
   /** Finds the cluster in the given directory, or else in a default one. */
   public static Optional<LocalCluster> find(Optional<Path> given) {
-    var directory = Directories.toRead(given);
+    var directory = Directories.forReading(given);
     return SavedSettings.read(directory).map(settings -> new LocalCluster(new Layout(directory, settings)));
   }
 
@@ -46,9 +46,9 @@ public record LocalCluster(Layout layout) {
   }
 
   public List<Node> nodes() {
-    return layout.indexes().stream().map(i -> new Node(layout.holder(i), Layout.member(i),
+    return layout.indexes().stream().map(i -> new Node(layout.processName(i), Layout.member(i),
         hasContainers() ? layout.ipv4().node(i) : "127.0.0.1", layout.clientUrl(i), layout.apiUrl(i),
-        Processes.find(layout, layout.holder(i)))).toList();
+        Processes.find(layout, layout.processName(i)))).toList();
   }
 
   /** Returns the admin kubeconfig of the first running member. Only the user who started the cluster can read it. */
@@ -69,12 +69,12 @@ public record LocalCluster(Layout layout) {
 
   /** Returns the host PID of a running node's init process. */
   public OptionalLong initPid(Node node) {
-    return hasContainers() ? Processes.init(layout, node.name()) : OptionalLong.empty();
+    return hasContainers() ? Processes.initPid(layout, node.name()) : OptionalLong.empty();
   }
 
   /** The command line with which root runs a command in a node; for an empty command, a shell. */
   public List<String> commandIn(Node node, List<String> command) {
-    return Scripts.enter(layout, home(), node.name(), command);
+    return Scripts.enterCommand(layout, home(), node.name(), command);
   }
 
   /** The storage of the docker-registry, if the cluster has one instead of the built-in registry. */

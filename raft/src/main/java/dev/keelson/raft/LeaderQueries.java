@@ -5,5 +5,5 @@ import java.util.concurrent.CompletableFuture;
 /** Handles queries that only the leader can answer, such as remaining lease times. Must not block. */
 @FunctionalInterface
 public interface LeaderQueries {
-  CompletableFuture<byte[]> answer(byte[] question);
+  CompletableFuture<byte[]> respond(byte[] query);
 }

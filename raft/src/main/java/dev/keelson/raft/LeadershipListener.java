@@ -12,5 +12,5 @@ public interface LeadershipListener {
   default void leaderChanged(long leaderId) {}
 
   /** The cluster has removed this member permanently, and no longer needs it. The process should exit. */
-  default void expelled() {}
+  default void removedFromCluster() {}
 }

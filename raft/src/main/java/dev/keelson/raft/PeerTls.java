@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Provides TLS for connections between members. Called on the replica's loop; must not block for long. */
 public interface PeerTls {
-  SSLEngine visitor();
+  SSLEngine serverEngine();
 
   /** Creates the engine for an outgoing connection to the host and port of a member's URL. */
-  SSLEngine caller(String host, int port);
+  SSLEngine clientEngine(String host, int port);
 
   /** A connection to this member has failed, possibly because of TLS. */
-  void visitFailed(@Nullable SocketAddress from, Throwable cause);
+  void inboundFailed(@Nullable SocketAddress from, Throwable cause);
 
   /** A connection to another member has failed, possibly because of TLS. */
-  void callFailed(String url, Throwable cause);
+  void outboundFailed(String url, Throwable cause);
 }

@@ -55,7 +55,7 @@ public interface Replica extends AutoCloseable {
    * Sends a query to the leader's {@link LeaderQueries}, even if this member leads. A majority confirms the leadership
    * after the query arrives and before the leader responds.
    */
-  CompletableFuture<byte[]> askLeader(byte[] question, Duration timeout);
+  CompletableFuture<byte[]> queryLeader(byte[] query, Duration timeout);
 
   /**
    * Whether the state has everything that this member may have applied or acknowledged before it started. False after a
@@ -65,12 +65,12 @@ public interface Replica extends AutoCloseable {
 
   RaftStatus status();
 
-  ReplicaFigures figures();
+  ReplicaStats stats();
 
-  AppendFigures appends();
+  AppendStats appendStats();
 
   /** Returns the traffic with each other member, by id. */
-  Map<Long, PeerFigures> peers();
+  Map<Long, PeerStats> peerStats();
 
   /**
    * Sets the members of the cluster as this member has applied them: after the start, and after every change. The
@@ -78,7 +78,7 @@ public interface Replica extends AutoCloseable {
    *
    * @param removed ids of members that were removed permanently
    */
-  void members(List<Member> members, Set<Long> removed);
+  void setMembers(List<Member> members, Set<Long> removed);
 
   /** Returns the last index in another member's log; empty unless this member leads and has had a response from it. */
   OptionalLong matchIndex(long memberId);
@@ -104,9 +104,9 @@ public interface Replica extends AutoCloseable {
   /**
    * Reports the disk's state. A member short of space steps aside if a majority of others has enough.
    *
-   * @param stays true while this member must not step aside because it has to write, for example to disarm its alarm
+   * @param mustStay true while this member must not step aside because it has to write, for example to disarm its alarm
    */
-  void reportDisk(boolean isShort, boolean stays);
+  void reportDisk(boolean lowOnSpace, boolean mustStay);
 
   Participation participation();
 

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param tls TLS for the peer port, and for connections to members whose URLs begin with https
  */
 public record ReplicaDependencies(Applier applier, LeaderQueries queries, LeadershipListener listener,
-    FaultHandler faults, PeerPages pages, Optional<PeerTls> tls) {
+    FaultHandler faults, PeerHttpHandler pages, Optional<PeerTls> tls) {
   /** See {@link FaultHandler#once}. */
   public ReplicaDependencies withFirstFaultOnly() {
     return new ReplicaDependencies(applier, queries, listener, faults.once(), pages, tls);

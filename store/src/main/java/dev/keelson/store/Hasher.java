@@ -28,23 +28,23 @@ final class Hasher {
     this.compactedTo = compactedTo;
   }
 
-  static int hash(Image image, long revision) {
+  static int hash(StateImage image, long revision) {
     var hasher = new Hasher(revision, image.state().compactedTo());
     var reading = image.reading().uncached();
     try (Rows history = reading.rows(RowKey.historyStart(Bytes.EMPTY), RowKey.historyEnd(KeyRange.ALL));
         Rows current = reading.rows(RowKey.current(Bytes.EMPTY), RowKey.currentEnd(KeyRange.ALL))) {
       while (current.valid()) {
         Bytes key = Bytes.wrap(current.key(1));
-        hasher.superseded(history, RowKey.historyEnd(key));
-        hasher.current(new Version(key, current.value()));
+        hasher.hashSuperseded(history, RowKey.historyEnd(key));
+        hasher.hashCurrent(new Version(key, current.value()));
         current.next();
       }
-      hasher.superseded(history, RowKey.historyEnd(KeyRange.ALL));
+      hasher.hashSuperseded(history, RowKey.historyEnd(KeyRange.ALL));
     }
     return (int) hasher.crc.getValue();
   }
 
-  private void superseded(Rows history, byte[] end) {
+  private void hashSuperseded(Rows history, byte[] end) {
     while (history.valid()) {
       byte[] row = history.key(0);
       if (Arrays.compareUnsigned(row, end) >= 0) {
@@ -52,17 +52,17 @@ final class Hasher {
       }
       long by = RowKey.historyRevision(row);
       if (by > compactedTo) {
-        version(new Version(RowKey.historyKey(row), history.value()), by, RowKey.historySub(row));
+        hashVersion(new Version(RowKey.historyKey(row), history.value()), by, RowKey.historySub(row));
       }
       history.next();
     }
   }
 
-  private void current(Version version) {
-    version(version, Long.MAX_VALUE, 0);
+  private void hashCurrent(Version version) {
+    hashVersion(version, Long.MAX_VALUE, 0);
   }
 
-  private void version(Version version, long supersededBy, int sub) {
+  private void hashVersion(Version version, long supersededBy, int sub) {
     if (version.modRevision() > revision) {
       return;
     }

@@ -23,19 +23,19 @@ import org.jspecify.annotations.Nullable;
  * look-ups share one cursor: opening one for each event would cost more than the look-up.
  */
 final class HistoryReader implements AutoCloseable {
-  private final Image image;
-  private final BiPredicate<Event.Kind, Bytes> wanted;
-  private final boolean previous;
+  private final StateImage image;
+  private final BiPredicate<Event.Kind, Bytes> filter;
+  private final boolean withPrevKv;
   private final Rows history;
   /** The size of the previous versions in the revision that is being read. */
   private long previousBytes;
   /** The size of all events of that revision. */
   private long revisionBytes;
 
-  HistoryReader(Image image, BiPredicate<Event.Kind, Bytes> wanted, boolean previous) {
+  HistoryReader(StateImage image, BiPredicate<Event.Kind, Bytes> filter, boolean withPrevKv) {
     this.image = image;
-    this.wanted = wanted;
-    this.previous = previous;
+    this.filter = filter;
+    this.withPrevKv = withPrevKv;
     this.history = image.reading().rows(RowKey.historyStart(Bytes.EMPTY), RowKey.historyEnd(KeyRange.ALL));
   }
 
@@ -45,7 +45,7 @@ final class HistoryReader implements AutoCloseable {
   }
 
   /** Returns whole revisions from {@code from} on, until {@code bytesMax} or the limit of scanned events is reached. */
-  HistoryPage page(long from, int bytesMax) {
+  HistoryPage readPage(long from, int bytesMax) {
     if (wasImportedAt(from)) {
       return new HistoryPage(List.of(), from + 1, true);
     }
@@ -68,7 +68,7 @@ final class HistoryReader implements AutoCloseable {
           }
         }
         scanned++;
-        if (wanted.test(kind(row), row.key())) {
+        if (filter.test(kind(row), row.key())) {
           bytes += add(events, row);
           if (revisionBytes > Limits.HISTORY_REVISION_BYTES_MAX) {
             return commits.isEmpty()
@@ -87,7 +87,7 @@ final class HistoryReader implements AutoCloseable {
    * have events, which compaction to that revision keeps.
    */
   private boolean wasImportedAt(long revision) {
-    if (revision != image.state().compactedTo() || revision == StateRow.FRESH.revision()) {
+    if (revision != image.state().compactedTo() || revision == StateRow.INITIAL.revision()) {
       return false;
     }
     try (Rows rows = image.reading().rows(RowKey.event(revision, 0), RowKey.event(revision + 1, 0))) {
@@ -115,7 +115,8 @@ final class HistoryReader implements AutoCloseable {
     if (kv == null) {
       return 0;
     }
-    Optional<KeyValue> replaced = previous && kv.createRevision() != row.revision() ? before(row) : Optional.empty();
+    Optional<KeyValue> replaced = withPrevKv && kv.createRevision() != row.revision() ? previousVersion(row)
+        : Optional.empty();
     int replacedBytes = replaced.map(KeyValue::wireSize).orElse(0);
     previousBytes += replacedBytes;
     events.add(new Event(kind, kv, replaced));
@@ -132,7 +133,7 @@ final class HistoryReader implements AutoCloseable {
     byte[] current = image.reading().get(RowKey.current(event.key()));
     if (current != null) {
       var version = new Version(event.key(), current);
-      if (isOf(version, event)) {
+      if (wasCreatedBy(version, event)) {
         return version.kv();
       }
     }
@@ -140,7 +141,7 @@ final class HistoryReader implements AutoCloseable {
     Version superseded = compacted
         ? supersededFrom(event.key(), event.revision() + 1, 0)
         : supersededFrom(event.key(), event.revision(), event.sub() + 1);
-    if (superseded != null && isOf(superseded, event)) {
+    if (superseded != null && wasCreatedBy(superseded, event)) {
       return superseded.kv();
     }
     if (compacted) {
@@ -150,12 +151,12 @@ final class HistoryReader implements AutoCloseable {
         + event.sub() + ": the store is damaged");
   }
 
-  private static boolean isOf(Version version, EventRow event) {
+  private static boolean wasCreatedBy(Version version, EventRow event) {
     return version.sub() == event.sub() && version.modRevision() == event.revision();
   }
 
   /** Returns the version that was visible one revision earlier, if it is not compacted and fits into memory. */
-  private Optional<KeyValue> before(EventRow event) {
+  private Optional<KeyValue> previousVersion(EventRow event) {
     long earlier = event.revision() - 1;
     if (earlier < image.state().compactedTo() || previousBytes >= Limits.HISTORY_PREVIOUS_BYTES_MAX) {
       return Optional.empty();

@@ -16,70 +16,70 @@ import java.util.Optional;
 final class RangeReader {
   private RangeReader() {}
 
-  static RangeAnswer answer(Image image, RangeQuery query, long heldBytesMax) {
+  static RangeOutcome read(StateImage image, RangeQuery query, long heldBytesMax) {
     long current = image.state().revision();
     var refusal = refusal(image, query);
     if (refusal.isPresent()) {
-      return new RangeAnswer.Refused(refusal.get());
+      return new RangeOutcome.Refused(refusal.get());
     }
     KeySpace keys = image.keysAt(query.revision());
     if (query.countOnly()) {
-      return new RangeAnswer.Held(RangeExecutor.hold(keys, query, current, new ResultBudget()));
+      return new RangeOutcome.Held(RangeExecutor.executeInMemory(keys, query, current, new ResultBudget()));
     }
     return RangeExecutor.inKeyOrder(query)
         ? inKeyOrder(image, keys, query, heldBytesMax)
-        : SortedRange.answer(image, keys, query, heldBytesMax);
+        : SortedRange.read(image, keys, query, heldBytesMax);
   }
 
   /** See {@link View#page}. */
-  static RangeAnswer page(Image image, RangeQuery query, long bytesMax) {
+  static RangeOutcome page(StateImage image, RangeQuery query, long bytesMax) {
     var refusal = refusal(image, query);
     if (refusal.isPresent()) {
-      return new RangeAnswer.Refused(refusal.get());
+      return new RangeOutcome.Refused(refusal.get());
     }
     var rows = new ArrayList<KeyValue>();
     long wireBytes = 0;
-    try (var pass = new KeyOrderScan(image.keysAt(query.revision()), query, query.limit())) {
-      KeyValue kv = pass.next();
-      for (; kv != null; kv = pass.next()) {
-        KeyValue shown = RangeExecutor.shown(query, kv);
-        wireBytes += wireBytes(shown);
+    try (var scan = new KeyOrderScan(image.keysAt(query.revision()), query, query.limit())) {
+      KeyValue kv = scan.next();
+      for (; kv != null; kv = scan.next()) {
+        KeyValue projected = RangeExecutor.project(query, kv);
+        wireBytes += wireBytes(projected);
         if (wireBytes > bytesMax && !rows.isEmpty()) {
           break;
         }
-        rows.add(shown);
+        rows.add(projected);
       }
-      boolean more = kv != null || pass.more();
-      return new RangeAnswer.Held(new RangeResult(image.state().revision(), rows, more, rows.size()));
+      boolean more = kv != null || scan.more();
+      return new RangeOutcome.Held(new RangeResult(image.state().revision(), rows, more, rows.size()));
     }
   }
 
-  private static Optional<Refusal> refusal(Image image, RangeQuery query) {
+  private static Optional<Refusal> refusal(StateImage image, RangeQuery query) {
     return query.revision() > 0
         ? RangeExecutor.refusal(query.revision(), image.state().revision(), image.state().compactedTo())
         : Optional.empty();
   }
 
   /** Collects rows up to the size limit. A larger range is only measured, and then streamed in a second pass. */
-  private static RangeAnswer inKeyOrder(Image image, KeySpace keys, RangeQuery query, long heldBytesMax) {
+  private static RangeOutcome inKeyOrder(StateImage image, KeySpace keys, RangeQuery query, long heldBytesMax) {
     var held = new ArrayList<KeyValue>();
     long wireBytes = 0;
-    try (var pass = new KeyOrderScan(keys, query, query.limit())) {
-      for (KeyValue kv = pass.next(); kv != null; kv = pass.next()) {
-        KeyValue shown = RangeExecutor.shown(query, kv);
-        wireBytes += wireBytes(shown);
+    try (var scan = new KeyOrderScan(keys, query, query.limit())) {
+      for (KeyValue kv = scan.next(); kv != null; kv = scan.next()) {
+        KeyValue projected = RangeExecutor.project(query, kv);
+        wireBytes += wireBytes(projected);
         if (wireBytes <= heldBytesMax) {
-          held.add(shown);
+          held.add(projected);
         } else {
           held.clear();
         }
       }
       long current = image.state().revision();
       if (wireBytes <= heldBytesMax) {
-        return new RangeAnswer.Held(new RangeResult(current, held, pass.more(), pass.count()));
+        return new RangeOutcome.Held(new RangeResult(current, held, scan.more(), scan.count()));
       }
-      var summary = new RangeCursor.Summary(current, pass.count(), pass.more(), wireBytes);
-      return new RangeAnswer.Streamed(StreamedRange.start(image, keys, query, summary));
+      var summary = new RangeCursor.Summary(current, scan.count(), scan.more(), wireBytes);
+      return new RangeOutcome.Streamed(StreamedRange.start(image, keys, query, summary));
     }
   }
 

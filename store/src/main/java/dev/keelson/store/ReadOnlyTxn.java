@@ -13,7 +13,7 @@ import java.util.List;
 final class ReadOnlyTxn {
   private ReadOnlyTxn() {}
 
-  static Reply evaluate(Image image, Command.Txn txn) {
+  static Reply evaluate(StateImage image, Command.Txn txn) {
     long current = image.state().revision();
     var path = TxnBranches.decide(txn, image.keysAt(0));
     var refusal = path.rangeRefusal(current, image.state().compactedTo());
@@ -22,20 +22,20 @@ final class ReadOnlyTxn {
     }
     var budget = new ResultBudget();
     var reply = new Reply.Txn(current, path.succeeded(), replies(image, path, budget));
-    return budget.exceeded() ? new Reply.Refused(current, new Refusal.AnswerTooLong(false)) : reply;
+    return budget.exceeded() ? new Reply.Refused(current, new Refusal.ResponseTooLarge(false)) : reply;
   }
 
-  private static List<Reply> replies(Image image, TxnBranches path, ResultBudget budget) {
+  private static List<Reply> replies(StateImage image, TxnBranches path, ResultBudget budget) {
     return path.steps().stream().map(step -> switch (step) {
       case TxnBranches.Step.Do(var operation) -> range(image, operation, budget);
       case TxnBranches.Step.Enter(var nested) -> new Reply.Txn(0, nested.succeeded(), replies(image, nested, budget));
     }).toList();
   }
 
-  private static Reply range(Image image, Operation operation, ResultBudget budget) {
+  private static Reply range(StateImage image, Operation operation, ResultBudget budget) {
     if (operation instanceof Operation.Range(var query)) {
       return new Reply.Range(
-          RangeExecutor.hold(image.keysAt(query.revision()), query, image.state().revision(), budget));
+          RangeExecutor.executeInMemory(image.keysAt(query.revision()), query, image.state().revision(), budget));
     }
     throw new IllegalArgumentException("not a read: " + operation);
   }

@@ -18,7 +18,7 @@ public final class RevisionBump {
         StoreDirectory.open(directory).live(), settings.blockCacheBytes(), settings.memtableBytes());
     try (var batch = new Batch()) {
       byte[] row = engine.newest().get(StateRow.rowKey());
-      StateRow state = row == null ? StateRow.FRESH : StateRow.decode(row);
+      StateRow state = row == null ? StateRow.INITIAL : StateRow.decode(row);
       if (revision <= state.revision()) {
         throw new IllegalArgumentException("revision " + revision + " is not above " + state.revision());
       }

@@ -18,17 +18,17 @@ import java.util.Optional;
  * result is sent. It holds its image open until it is closed. One thread at a time uses it.
  */
 final class SortedRange implements RangeCursor {
-  private final Image image;
+  private final StateImage image;
   private final KeySpace keys;
   private final RangeQuery query;
   private final Summary summary;
   private final Iterator<KeyValue> rows;
   private final boolean withoutValues;
-  private final SortingSpace.Share share;
+  private final SortMemoryBudget.Share share;
   private boolean closed;
 
-  private SortedRange(Image image, KeySpace keys, RangeQuery query, Summary summary, SortedRows rows,
-      SortingSpace.Share share) {
+  private SortedRange(StateImage image, KeySpace keys, RangeQuery query, Summary summary, SortedRows rows,
+      SortMemoryBudget.Share share) {
     this.image = image;
     this.keys = keys;
     this.query = query;
@@ -39,39 +39,39 @@ final class SortedRange implements RangeCursor {
   }
 
   /** Answers the query in memory or with a cursor. The caller must hold a reference to {@code image}. */
-  static RangeAnswer answer(Image image, KeySpace keys, RangeQuery query, long heldBytesMax) {
-    SortingSpace.Share share = image.live().sorting().share();
-    RangeAnswer answer = null;
+  static RangeOutcome read(StateImage image, KeySpace keys, RangeQuery query, long heldBytesMax) {
+    SortMemoryBudget.Share share = image.live().sorting().share();
+    RangeOutcome outcome = null;
     try {
-      answer = answer(image, keys, query, heldBytesMax, share);
-      return answer;
+      outcome = read(image, keys, query, heldBytesMax, share);
+      return outcome;
     } finally {
-      if (!(answer instanceof RangeAnswer.Streamed)) {
+      if (!(outcome instanceof RangeOutcome.Streamed)) {
         share.close();
       }
     }
   }
 
-  private static RangeAnswer answer(
-      Image image, KeySpace keys, RangeQuery query, long heldBytesMax, SortingSpace.Share share) {
-    try (var pass = new KeyOrderScan(keys, query, RangeExecutor.fetchMax(query))) {
+  private static RangeOutcome read(
+      StateImage image, KeySpace keys, RangeQuery query, long heldBytesMax, SortMemoryBudget.Share share) {
+    try (var scan = new KeyOrderScan(keys, query, RangeExecutor.fetchMax(query))) {
       var rows = new SortedRows(query, heldBytesMax);
-      for (KeyValue kv = pass.next(); kv != null; kv = pass.next()) {
+      for (KeyValue kv = scan.next(); kv != null; kv = scan.next()) {
         rows.add(kv);
         if (!share.resize(rows.heldBytes())) {
-          return new RangeAnswer.Refused(new Refusal.TooMuchToSort());
+          return new RangeOutcome.Refused(new Refusal.TooMuchToSort());
         }
       }
       long revision = image.state().revision();
       if (rows.wireBytes() <= heldBytesMax && !rows.hasNoValues()) {
-        var shown = rows.inOrder().stream().map(kv -> RangeExecutor.shown(query, kv)).toList();
-        return new RangeAnswer.Held(new RangeResult(revision, shown, rows.dropped(), pass.count()));
+        var shown = rows.inOrder().stream().map(kv -> RangeExecutor.project(query, kv)).toList();
+        return new RangeOutcome.Held(new RangeResult(revision, shown, rows.dropped(), scan.count()));
       }
-      if (!image.hold()) {
+      if (!image.retain()) {
         throw new IllegalStateException("the view is closed");
       }
-      var summary = new Summary(revision, pass.count(), rows.dropped(), rows.wireBytes());
-      return new RangeAnswer.Streamed(new SortedRange(image, keys, query, summary, rows, share));
+      var summary = new Summary(revision, scan.count(), rows.dropped(), rows.wireBytes());
+      return new RangeOutcome.Streamed(new SortedRange(image, keys, query, summary, rows, share));
     }
   }
 
@@ -85,10 +85,10 @@ final class SortedRange implements RangeCursor {
     if (closed) {
       throw new IllegalStateException("the cursor is closed");
     }
-    return rows.hasNext() ? Optional.of(RangeExecutor.shown(query, whole(rows.next()))) : Optional.empty();
+    return rows.hasNext() ? Optional.of(RangeExecutor.project(query, withValue(rows.next()))) : Optional.empty();
   }
 
-  private KeyValue whole(KeyValue row) {
+  private KeyValue withValue(KeyValue row) {
     if (!withoutValues || query.keysOnly()) {
       return row;
     }

@@ -39,7 +39,7 @@ final class SpaceReclaimer implements AutoCloseable {
   private final Time clock = Workers.SYSTEM.clock();
   private final Worker worker = Workers.SYSTEM.named("store-reclaimer").onPlatformThread()
       .firstAfter(ChronoUnit.FOREVER.getDuration()).build(this::reclaimAfterPause);
-  private final AtomicReference<Runnable> shrunk = new AtomicReference<>(() -> { });
+  private final AtomicReference<Runnable> shrinkListener = new AtomicReference<>(() -> { });
   private long removedAtRewrite;
   private long pausedUntilNanos = clock.monotonicNanos();
 
@@ -55,7 +55,7 @@ final class SpaceReclaimer implements AutoCloseable {
   }
 
   void whenShrunk(Runnable listener) {
-    shrunk.set(listener);
+    shrinkListener.set(listener);
   }
 
   /** Requests a check after a compaction. Never blocks. */
@@ -99,7 +99,7 @@ final class SpaceReclaimer implements AutoCloseable {
       store.compactFiles();
       removedAtRewrite = removed;
       if (gain >= Math.max(SHRUNK_BYTES_MIN, kept)) {
-        shrunk.get().run();
+        shrinkListener.get().run();
       }
     } catch (IOException | StoreFailure failed) {
       LOG.warn("failed to free the space of compacted history; will retry after the next compaction: {}",

@@ -2,7 +2,7 @@ package dev.keelson.store;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.store.apply.EntryEffects;
+import dev.keelson.store.apply.EntryEffect;
 import dev.keelson.store.apply.Outcome;
 import dev.keelson.store.command.Applier;
 import dev.keelson.store.command.LogPosition;
@@ -38,33 +38,35 @@ import org.slf4j.LoggerFactory;
 public final class Store implements Applier, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Store.class);
 
-  private final StoreDirectory home;
-  private final LongEntries entries;
+  private final StoreDirectory storeDirectory;
+  private final LargeEntries entries;
   private final StoreSettings settings;
   private final CommitListener listener;
-  private final Published published = new Published();
+  private final PublishedImage published = new PublishedImage();
   private final Tree tree = new Tree(published);
   private final SpaceReclaimer reclaimer;
   private OpenState live;
   private @Nullable StoreFailure failure;
   private boolean closed;
 
-  private Store(StoreDirectory home, LongEntries entries, StoreSettings settings, CommitListener listener,
+  private Store(StoreDirectory storeDirectory, LargeEntries entries, StoreSettings settings, CommitListener listener,
       OpenState live) {
-    this.home = home;
+    this.storeDirectory = storeDirectory;
     this.entries = entries;
     this.settings = settings;
     this.listener = listener;
     this.live = live;
-    published.publish(Image.of(live));
-    this.reclaimer = new SpaceReclaimer(this, home.live().resolveSibling(""), live.compactor().removedBytes());
+    published.publish(StateImage.of(live));
+    this.reclaimer = new SpaceReclaimer(this, storeDirectory.live().resolveSibling(""), live.compactor()
+        .removedBytes());
   }
 
   /** Opens or creates the store in {@code directory}. {@code listener} gets every later change. */
   public static Store open(Path directory, StoreSettings settings, CommitListener listener) throws IOException {
-    var home = StoreDirectory.open(directory);
-    var entries = new LongEntries(home);
-    var store = new Store(home, entries, settings, listener, OpenState.open(home.live(), settings, entries));
+    var storeDirectory = StoreDirectory.open(directory);
+    var entries = new LargeEntries(storeDirectory);
+    var store = new Store(storeDirectory, entries, settings, listener,
+        OpenState.open(storeDirectory.live(), settings, entries));
     store.reclaimer.start();
     if (store.live.applier().state().compactedTo() > 0) {
       store.reclaimer.request();
@@ -142,10 +144,10 @@ public final class Store implements Applier, AutoCloseable {
 
   /** Rewrites files so that the space of removed data returns to the disk. May take long; changes nothing visible. */
   public void compactFiles() throws IOException {
-    Image image = published.acquire();
+    StateImage image = published.acquire();
     try {
       // The newest image pins removed rows, and no write may come to replace it.
-      published.refresh(image, entries.whileWhole(image::renewed));
+      published.refresh(image, entries.betweenEntries(image::renewed));
     } finally {
       image.release();
     }
@@ -154,7 +156,7 @@ public final class Store implements Applier, AutoCloseable {
 
   private void compactRenewed() throws IOException {
     Engine engine = published.peek().live().engine();
-    if (!engine.hold()) {
+    if (!engine.retain()) {
       return; // the state was just replaced
     }
     try {
@@ -173,16 +175,16 @@ public final class Store implements Applier, AutoCloseable {
   public List<Reply> apply(LogPosition at, List<Submission> submissions) {
     long before = revision();
     Outcome outcome = unlessFailed(() -> live.applier().apply(at, submissions));
-    published.publish(Image.of(live));
+    published.publish(StateImage.of(live));
     requireNewAndReadable(outcome.commits(), before);
-    announce(outcome);
+    notifyListener(outcome);
     return outcome.replies();
   }
 
   @Override
   public void skip(LogPosition at) {
     unlessFailed(() -> live.applier().skip(at));
-    published.publish(Image.of(live));
+    published.publish(StateImage.of(live));
   }
 
   @Override
@@ -192,7 +194,7 @@ public final class Store implements Applier, AutoCloseable {
 
   @Override
   public LogPosition flush() throws IOException {
-    Image image = published.acquire(); // keeps RocksDB open if the store is closed meanwhile
+    StateImage image = published.acquire(); // keeps RocksDB open if the store is closed meanwhile
     try {
       image.live().engine().flush();
       return image.state().applied();
@@ -203,9 +205,9 @@ public final class Store implements Applier, AutoCloseable {
 
   @Override
   public LogPosition checkpoint(Path directory) throws IOException {
-    Image image = published.acquire();
+    StateImage image = published.acquire();
     try {
-      entries.whileWhole(() -> {
+      entries.betweenEntries(() -> {
         image.live().engine().checkpoint(directory);
         return directory;
       });
@@ -218,13 +220,13 @@ public final class Store implements Applier, AutoCloseable {
 
   @Override
   public void install(Path directory) throws IOException {
-    Path state = home.adopt(directory);
+    Path state = storeDirectory.adopt(directory);
     OpenState next = OpenState.open(state, settings, entries);
-    home.makeLive(state);
+    storeDirectory.makeLive(state);
     OpenState last = live;
     live = next;
     failure = null;
-    published.publish(Image.of(next));
+    published.publish(StateImage.of(next));
     last.retire(() -> remove(last.engine().directory()));
     reclaimer.request();
     listener.replaced(next.applier().state().revision(), next.applier().state().compactedTo());
@@ -250,29 +252,29 @@ public final class Store implements Applier, AutoCloseable {
     }
   }
 
-  private void announce(Outcome outcome) {
+  private void notifyListener(Outcome outcome) {
     if (!outcome.commits().isEmpty()) {
       listener.committed(outcome.commits());
     }
     if (!outcome.tree().changes().isEmpty()) {
       listener.treeChanged(outcome.tree().changes(), outcome.tree().firstExpiration());
     }
-    for (EntryEffects entryEffects : outcome.notices()) {
+    for (EntryEffect entryEffects : outcome.notices()) {
       switch (entryEffects) {
-        case EntryEffects.Compacted(long revision) -> {
+        case EntryEffect.Compacted(long revision) -> {
           live.compactor().compactTo(revision);
           reclaimer.request();
           listener.compacted(revision);
         }
-        case EntryEffects.LeaseGranted(long id, long ttlSeconds) -> listener.leaseGranted(id, ttlSeconds);
-        case EntryEffects.MembersChanged _ -> listener.membersChanged();
-        case EntryEffects.FormatRaised _ -> listener.formatRaised();
-        case EntryEffects.LeaseRevoked(long id) -> listener.leaseRevoked(id);
-        case EntryEffects.Replaced(long revision) -> {
+        case EntryEffect.LeaseGranted(long id, long ttlSeconds) -> listener.leaseGranted(id, ttlSeconds);
+        case EntryEffect.MembersChanged _ -> listener.membersChanged();
+        case EntryEffect.FormatRaised _ -> listener.formatRaised();
+        case EntryEffect.LeaseRevoked(long id) -> listener.leaseRevoked(id);
+        case EntryEffect.Replaced(long revision) -> {
           live.compactor().compactTo(revision);
           listener.replaced(revision, revision);
         }
-        case EntryEffects.AuthChanged(var now) -> listener.authChanged(now);
+        case EntryEffect.AuthChanged(var now) -> listener.authChanged(now);
       }
     }
   }
@@ -291,8 +293,8 @@ public final class Store implements Applier, AutoCloseable {
     }
   }
 
-  private long reading(ToLongFunction<Image> read) {
-    Image image = published.acquire();
+  private long reading(ToLongFunction<StateImage> read) {
+    StateImage image = published.acquire();
     try {
       return read.applyAsLong(image);
     } finally {

@@ -9,22 +9,22 @@ import java.util.Optional;
 
 /** A range that is read while it is sent. It holds its image open until it is closed. One thread at a time uses it. */
 final class StreamedRange implements RangeCursor {
-  private final Image image;
+  private final StateImage image;
   private final RangeQuery query;
   private final Summary summary;
-  private final KeyOrderScan pass;
+  private final KeyOrderScan scan;
   private boolean closed;
 
-  private StreamedRange(Image image, KeySpace keys, RangeQuery query, Summary summary) {
+  private StreamedRange(StateImage image, KeySpace keys, RangeQuery query, Summary summary) {
     this.image = image;
     this.query = query;
     this.summary = summary;
-    this.pass = new KeyOrderScan(keys, query, query.limit());
+    this.scan = new KeyOrderScan(keys, query, query.limit());
   }
 
   /** The caller must hold a reference to {@code image}. */
-  static StreamedRange start(Image image, KeySpace keys, RangeQuery query, Summary summary) {
-    if (!image.hold()) {
+  static StreamedRange start(StateImage image, KeySpace keys, RangeQuery query, Summary summary) {
+    if (!image.retain()) {
       throw new IllegalStateException("the view is closed");
     }
     return new StreamedRange(image, keys, query, summary);
@@ -40,7 +40,7 @@ final class StreamedRange implements RangeCursor {
     if (closed) {
       throw new IllegalStateException("the cursor is closed");
     }
-    return Optional.ofNullable(pass.next()).map(kv -> RangeExecutor.shown(query, kv));
+    return Optional.ofNullable(scan.next()).map(kv -> RangeExecutor.project(query, kv));
   }
 
   @Override
@@ -49,7 +49,7 @@ final class StreamedRange implements RangeCursor {
       return;
     }
     closed = true;
-    pass.close();
+    scan.close();
     image.release();
   }
 }

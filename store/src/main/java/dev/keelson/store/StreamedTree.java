@@ -7,18 +7,18 @@ import java.util.Optional;
 
 /** Streams a listing of the v2 tree, and holds its image until it is closed. One thread at a time uses it. */
 final class StreamedTree implements TreeCursor {
-  private final Image image;
+  private final StateImage image;
   private final TreeCursor parts;
   private boolean closed;
 
-  private StreamedTree(Image image, TreeCursor parts) {
+  private StreamedTree(StateImage image, TreeCursor parts) {
     this.image = image;
     this.parts = parts;
   }
 
   /** The caller must hold a reference to {@code image}, from which {@code parts} are read. */
-  static TreeReply start(Image image, TreeCursor parts) {
-    if (!image.hold()) {
+  static TreeReply start(StateImage image, TreeCursor parts) {
+    if (!image.retain()) {
       throw new IllegalStateException("the snapshot of the v2 tree is closed");
     }
     return new TreeReply.Listed(image.tree().index(), new StreamedTree(image, parts));

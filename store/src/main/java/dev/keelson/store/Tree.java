@@ -19,11 +19,11 @@ import java.util.function.Predicate;
 
 /** Reads the v2 API's tree as this member has applied it. Thread-safe; {@link #getCached} never blocks. */
 public final class Tree implements TreeHistory {
-  private final Published published;
+  private final PublishedImage published;
   private final AtomicLong found = new AtomicLong();
   private final AtomicLong missed = new AtomicLong();
 
-  Tree(Published published) {
+  Tree(PublishedImage published) {
     this.published = published;
   }
 
@@ -40,12 +40,12 @@ public final class Tree implements TreeHistory {
    * @param heldBytesMax the size above which the result is a cursor
    */
   public TreeReply get(TreePath path, boolean recursive, long nowNanos, long heldBytesMax) {
-    Image image = published.acquire();
+    StateImage image = published.acquire();
     try {
       var reader = reader(image);
       TreeReply reply = reader.get(path, recursive, nowNanos, heldBytesMax)
           .orElseGet(() -> StreamedTree.start(image, reader.list(path, recursive, nowNanos)));
-      gotten(!(reply instanceof TreeReply.Refused));
+      countGet(!(reply instanceof TreeReply.Refused));
       return reply;
     } finally {
       image.release();
@@ -54,18 +54,18 @@ public final class Tree implements TreeHistory {
 
   /** Returns a file if it is in memory; empty for everything else. Never blocks. */
   public Optional<TreeReply> getCached(TreePath path, long nowNanos) {
-    Image newest = published.peek();
+    StateImage newest = published.peek();
     Optional<TreeReply> known =
-        TreeReader.known(path, newest.tree(), newest.live().applier().recentNodes(), nowNanos);
+        TreeReader.fromCache(path, newest.tree(), newest.live().applier().recentNodes(), nowNanos);
     if (known.isPresent()) {
-      gotten(true);
+      countGet(true);
       return known;
     }
-    Image image = published.acquire();
+    StateImage image = published.acquire();
     try {
       Optional<TreeReply> seen = reader(image).getCached(path, nowNanos);
       if (seen.isPresent()) {
-        gotten(true);
+        countGet(true);
       }
       return seen;
     } finally {
@@ -74,18 +74,18 @@ public final class Tree implements TreeHistory {
   }
 
   /** Counts a get that etcd would have made, but that is not needed here. */
-  public void gotten(boolean success) {
+  public void countGet(boolean success) {
     (success ? found : missed).incrementAndGet();
   }
 
   @Override
-  public Scan scan(long index, Predicate<TreeEvent> wanted) {
+  public Scan scan(long index, Predicate<TreeEvent> filter) {
     TreeState now = published.peek().tree();
     if (Long.compareUnsigned(index, now.index()) > 0) {
       return new Scan(now.oldestIndex(), now.index(), Optional.empty());
     }
     return reading((reader, state) ->
-        new Scan(state.oldestIndex(), state.index(), reader.firstEvent(index, wanted)));
+        new Scan(state.oldestIndex(), state.index(), reader.firstEvent(index, filter)));
   }
 
   /** Returns all nodes of an internal namespace, hidden ones too, parents first. Does not count as a get. */
@@ -104,12 +104,12 @@ public final class Tree implements TreeHistory {
         .plus(TreeCounter.GETS_FAIL, missed.get()).plus(TreeCounter.WATCHERS, watchers);
   }
 
-  private static TreeReader reader(Image image) {
+  private static TreeReader reader(StateImage image) {
     return new TreeReader(image.reading(), image.tree(), image.live().applier().recentNodes());
   }
 
   private <A> A reading(BiFunction<TreeReader, TreeState, A> read) {
-    Image image = published.acquire();
+    StateImage image = published.acquire();
     try {
       return read.apply(reader(image), image.tree());
     } finally {

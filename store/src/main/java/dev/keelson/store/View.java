@@ -32,11 +32,11 @@ import java.util.function.Function;
 
 /** A read-only snapshot of the store. Thread-safe; must be closed. */
 public final class View implements AutoCloseable {
-  private final Image image;
+  private final StateImage image;
   private final AtomicBoolean closed = new AtomicBoolean();
 
   /** Takes over the caller's hold on {@code image}. */
-  View(Image image) {
+  View(StateImage image) {
     this.image = image;
   }
 
@@ -57,8 +57,8 @@ public final class View implements AutoCloseable {
    * Answers a range. A result whose wire form is up to {@code heldBytesMax} comes back held in memory; a larger one
    * comes back as a cursor, which keeps this view's state alive until it is closed.
    */
-  public RangeAnswer range(RangeQuery query, long heldBytesMax) {
-    return RangeReader.answer(image(), query, heldBytesMax);
+  public RangeOutcome range(RangeQuery query, long heldBytesMax) {
+    return RangeReader.read(image(), query, heldBytesMax);
   }
 
   /** Receives the keys of an {@link #export}. */
@@ -85,7 +85,7 @@ public final class View implements AutoCloseable {
    * at least one. Unlike {@link #range}, it counts only these rows, so its cost does not grow with the rest of the
    * range.
    */
-  public RangeAnswer page(RangeQuery query, long bytesMax) {
+  public RangeOutcome page(RangeQuery query, long bytesMax) {
     return RangeReader.page(image(), query, bytesMax);
   }
 
@@ -109,19 +109,19 @@ public final class View implements AutoCloseable {
   }
 
   /**
-   * Returns commits from {@code fromRevision} on, up to {@code bytesMax}, with the events that {@code wanted} accepts
+   * Returns commits from {@code fromRevision} on, up to {@code bytesMax}, with the events that {@code filter} accepts
    * by their kind and key; revisions without any are left out.
    *
-   * @param previous whether events contain the previous version
+   * @param withPrevKv whether events contain the previous version
    * @return empty if {@code fromRevision} is compacted
    */
   public Optional<HistoryPage> history(
-      long fromRevision, BiPredicate<Event.Kind, Bytes> wanted, boolean previous, int bytesMax) {
+      long fromRevision, BiPredicate<Event.Kind, Bytes> filter, boolean withPrevKv, int bytesMax) {
     if (fromRevision < image().state().compactedTo()) {
       return Optional.empty();
     }
-    try (var reader = new HistoryReader(image(), wanted, previous)) {
-      return Optional.of(reader.page(fromRevision, bytesMax));
+    try (var reader = new HistoryReader(image(), filter, withPrevKv)) {
+      return Optional.of(reader.readPage(fromRevision, bytesMax));
     }
   }
 
@@ -170,14 +170,14 @@ public final class View implements AutoCloseable {
    *
    * @param revision 0 = the current one
    */
-  public HashAnswer hash(long revision) {
+  public HashOutcome hash(long revision) {
     StateRow state = image().state();
     long at = revision > 0 ? revision : state.revision();
     Optional<Refusal> refusal = RangeExecutor.refusal(at, state.revision(), state.compactedTo());
     if (refusal.isPresent()) {
-      return new HashAnswer.Refused(refusal.get());
+      return new HashOutcome.Refused(refusal.get());
     }
-    return new HashAnswer.Hash(Hasher.hash(image(), at), at, state.compactedTo());
+    return new HashOutcome.Hash(Hasher.hash(image(), at), at, state.compactedTo());
   }
 
   @Override
@@ -188,7 +188,7 @@ public final class View implements AutoCloseable {
   }
 
   /** Throws if the view is closed, because a read would then access freed native memory. */
-  Image image() {
+  StateImage image() {
     if (closed.get()) {
       throw new IllegalStateException("the view is closed");
     }

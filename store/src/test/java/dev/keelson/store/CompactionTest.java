@@ -77,7 +77,7 @@ class CompactionTest {
   @Test
   void the_hash_does_not_show_how_far_the_cleaning_is() throws IOException, InterruptedException {
     driver.run(new Command.Compact(4));
-    HashAnswer soon = hash(driver, 0);
+    HashOutcome soon = hash(driver, 0);
     driver.store().awaitPhysicalCompaction();
     assertEquals(soon, hash(driver, 0));
     driver.reopen();
@@ -86,7 +86,7 @@ class CompactionTest {
 
   @Test
   void a_member_that_is_ahead_has_the_same_hash_at_a_revision_of_both() {
-    HashAnswer before = hash(driver, 6);
+    HashOutcome before = hash(driver, 6);
     driver.put("a", "4");
     driver.run(deleting(KeyRange.ALL));
     assertEquals(before, hash(driver, 6));
@@ -96,8 +96,8 @@ class CompactionTest {
   @Test
   void a_hash_of_what_is_compacted_or_not_yet_there_is_refused() {
     driver.run(new Command.Compact(4));
-    assertEquals(new HashAnswer.Refused(new Refusal.Compacted(3, 4)), hash(driver, 3));
-    assertEquals(new HashAnswer.Refused(new Refusal.FutureRevision(7, 6)), hash(driver, 7));
+    assertEquals(new HashOutcome.Refused(new Refusal.Compacted(3, 4)), hash(driver, 3));
+    assertEquals(new HashOutcome.Refused(new Refusal.FutureRevision(7, 6)), hash(driver, 7));
   }
 
   @Test
@@ -205,7 +205,7 @@ class CompactionTest {
     }
   }
 
-  private static HashAnswer hash(StoreDriver driver, long revision) {
+  private static HashOutcome hash(StoreDriver driver, long revision) {
     try (var view = driver.store().view()) {
       return view.hash(revision);
     }

@@ -22,7 +22,7 @@ final class ListingCollector {
       return reply;
     }
     try (cursor) {
-      return new TreeReply.Happened(index, new TreeEvent(Action.GET, node(cursor), Optional.empty(), false));
+      return new TreeReply.Succeeded(index, new TreeEvent(Action.GET, node(cursor), Optional.empty(), false));
     }
   }
 
@@ -31,9 +31,9 @@ final class ListingCollector {
     open.push(new ArrayList<>());
     for (Optional<TreePart> part = cursor.next(); part.isPresent(); part = cursor.next()) {
       switch (part.get()) {
-        case TreePart.Opens _ -> open.push(new ArrayList<>());
+        case TreePart.DirectoryStart _ -> open.push(new ArrayList<>());
         case TreePart.Leaf(var node) -> open.getFirst().add(node);
-        case TreePart.Closes(var node) -> {
+        case TreePart.DirectoryEnd(var node) -> {
           var children = open.pop();
           open.getFirst().add(new TreeNode(node.path(), true, Optional.empty(), node.lifetime(), children,
               node.modifiedIndex(), node.createdIndex()));

@@ -124,11 +124,11 @@ class ModelTest {
       return ModelOrders.range(model.keysAt(at, query.range()), query, model.revision());
     }
 
-    private static Object held(RangeAnswer answer) {
+    private static Object held(RangeOutcome answer) {
       return switch (answer) {
-        case RangeAnswer.Held(var result) -> result;
-        case RangeAnswer.Refused(var refusal) -> refusal;
-        case RangeAnswer.Streamed(var cursor) -> Streams.drain(cursor);
+        case RangeOutcome.Held(var result) -> result;
+        case RangeOutcome.Refused(var refusal) -> refusal;
+        case RangeOutcome.Streamed(var cursor) -> Streams.drain(cursor);
       };
     }
 

@@ -63,9 +63,9 @@ class PagingModelTest {
       return Optional.empty();
     }
     RangeResult page = switch (view.range(query, random.nextInt(2_000))) {
-      case RangeAnswer.Held(var result) -> result;
-      case RangeAnswer.Streamed(var cursor) -> Streams.drain(cursor);
-      case RangeAnswer.Refused(var refusal) -> throw new AssertionError(refusal);
+      case RangeOutcome.Held(var result) -> result;
+      case RangeOutcome.Streamed(var cursor) -> Streams.drain(cursor);
+      case RangeOutcome.Refused(var refusal) -> throw new AssertionError(refusal);
     };
     assertEquals(ModelOrders.range(model.keysAt(at, query.range()), query, view.revision()), page, query::toString);
     if (!page.more()) {

@@ -11,7 +11,7 @@ import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Operation;
 import dev.keelson.store.command.RangeQuery;
 import dev.keelson.store.command.RangeResult;
-import dev.keelson.store.command.Restoration;
+import dev.keelson.store.command.RestorePart;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyRange;
 import dev.keelson.store.model.KeyValue;
@@ -96,8 +96,8 @@ class PagingTest {
   void an_import_is_counted_anew_after_each_part() {
     for (int step = 0; step < 3; step++) {
       var rows = IntStream.range(step * 1_000, (step + 1) * 1_000)
-          .mapToObj(i -> new Restoration.Row(KeyValue.of(Bytes.utf8(key(i)), 2, 2, 1, Bytes.EMPTY, 0), 0, false));
-      driver.run(new Command.Restore(new Restoration(Bytes.utf8("x"), step, rows.toList(), step == 2 ? 2 : 0)));
+          .mapToObj(i -> new RestorePart.Row(KeyValue.of(Bytes.utf8(key(i)), 2, 2, 1, Bytes.EMPTY, 0), 0, false));
+      driver.run(new Command.Restore(new RestorePart(Bytes.utf8("x"), step, rows.toList(), step == 2 ? 2 : 0)));
       assertEquals((step + 1) * 1_000L, firstPage().count());
     }
   }

@@ -129,7 +129,7 @@ class RangeTest {
     try (var view = driver.store().view()) {
       var whole = driver.read(RangeQuery.all(KeyRange.ALL).limit(3));
       var answer = view.range(RangeQuery.all(KeyRange.ALL).limit(3), 10);
-      assertEquals(whole, Streams.drain(assertInstanceOf(RangeAnswer.Streamed.class, answer).cursor()));
+      assertEquals(whole, Streams.drain(assertInstanceOf(RangeOutcome.Streamed.class, answer).cursor()));
     }
   }
 
@@ -141,15 +141,15 @@ class RangeTest {
     int streamed = 0;
     try (var view = driver.store().view()) {
       for (RangeQuery query : allSorted()) {
-        var small = assertInstanceOf(RangeAnswer.Held.class, view.range(query, Long.MAX_VALUE)).result();
+        var small = assertInstanceOf(RangeOutcome.Held.class, view.range(query, Long.MAX_VALUE)).result();
         for (long heldBytesMax : new long[] {0, 200}) {
           switch (view.range(query, heldBytesMax)) {
-            case RangeAnswer.Held(var result) -> assertEquals(small, result);
-            case RangeAnswer.Streamed(var cursor) -> {
+            case RangeOutcome.Held(var result) -> assertEquals(small, result);
+            case RangeOutcome.Streamed(var cursor) -> {
               assertEquals(small, Streams.drain(cursor), query.toString());
               streamed++;
             }
-            case RangeAnswer.Refused(var refusal) -> throw new AssertionError(refusal);
+            case RangeOutcome.Refused(var refusal) -> throw new AssertionError(refusal);
           }
         }
       }
@@ -182,14 +182,14 @@ class RangeTest {
     }
     try (var view = driver.store().view()) {
       var byValue = sorted(RangeQuery.Order.ASCEND, RangeQuery.Target.VALUE, 0);
-      assertEquals(new RangeAnswer.Refused(new Refusal.TooMuchToSort()), view.range(byValue, 1 << 20));
+      assertEquals(new RangeOutcome.Refused(new Refusal.TooMuchToSort()), view.range(byValue, 1 << 20));
       var descending = sorted(RangeQuery.Order.DESCEND, RangeQuery.Target.KEY, 0);
       for (int i = 0; i < 3; i++) {
-        var answer = assertInstanceOf(RangeAnswer.Streamed.class, view.range(descending, 1 << 20));
+        var answer = assertInstanceOf(RangeOutcome.Streamed.class, view.range(descending, 1 << 20));
         assertEquals(37, Streams.drain(answer.cursor()).kvs().size());
       }
       var greatest = sorted(RangeQuery.Order.DESCEND, RangeQuery.Target.VALUE, 3);
-      assertInstanceOf(RangeAnswer.Streamed.class, view.range(greatest, 1 << 20)).cursor().close();
+      assertInstanceOf(RangeOutcome.Streamed.class, view.range(greatest, 1 << 20)).cursor().close();
     }
   }
 
@@ -197,7 +197,7 @@ class RangeTest {
   void a_cursor_outlives_its_view_later_writes_and_the_store() {
     RangeCursor cursor;
     try (var view = driver.store().view()) {
-      cursor = ((RangeAnswer.Streamed) view.range(RangeQuery.all(KeyRange.ALL).at(3), 1)).cursor();
+      cursor = ((RangeOutcome.Streamed) view.range(RangeQuery.all(KeyRange.ALL).at(3), 1)).cursor();
     }
     driver.run(StoreDriver.deleting(KeyRange.ALL));
     driver.run(new Command.Compact(7));

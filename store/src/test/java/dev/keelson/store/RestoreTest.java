@@ -8,7 +8,7 @@ import dev.keelson.store.command.Command;
 import dev.keelson.store.command.RangeQuery;
 import dev.keelson.store.command.Refusal;
 import dev.keelson.store.command.Reply;
-import dev.keelson.store.command.Restoration;
+import dev.keelson.store.command.RestorePart;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyRange;
 import dev.keelson.store.model.KeyValue;
@@ -43,7 +43,7 @@ class RestoreTest {
   void every_part_counts_once_whoever_brings_it() {
     driver.run(new Command.GrantLease(7, 60));
     var one = part("x", 0, 0, put(FIRST), put(SECOND));
-    var two = part("x", 1, 9, put(LATER), new Restoration.Row(KeyValue.tombstone(Bytes.utf8("b"), 6), 0, true));
+    var two = part("x", 1, 9, put(LATER), new RestorePart.Row(KeyValue.tombstone(Bytes.utf8("b"), 6), 0, true));
     for (var next : List.of(two, one, one, part("y", 1, 0, put(SECOND)), two, two, one)) {
       driver.run(next);
     }
@@ -53,7 +53,7 @@ class RestoreTest {
       assertEquals(9, view.compactedTo());
       assertEquals(1, view.keyCount());
       assertEquals(List.of(), view.leaseKeys(7));
-      var held = (RangeAnswer.Held) view.range(RangeQuery.all(KeyRange.ALL), 1_000);
+      var held = (RangeOutcome.Held) view.range(RangeQuery.all(KeyRange.ALL), 1_000);
       assertEquals(List.of(LATER), held.result().kvs());
     }
   }
@@ -112,12 +112,12 @@ class RestoreTest {
     }
   }
 
-  private static Command part(String source, long step, long revision, Restoration.Row... rows) {
-    return new Command.Restore(new Restoration(Bytes.utf8(source), step, List.of(rows), revision));
+  private static Command part(String source, long step, long revision, RestorePart.Row... rows) {
+    return new Command.Restore(new RestorePart(Bytes.utf8(source), step, List.of(rows), revision));
   }
 
-  private static Restoration.Row put(KeyValue kv) {
-    return new Restoration.Row(kv, 0, false);
+  private static RestorePart.Row put(KeyValue kv) {
+    return new RestorePart.Row(kv, 0, false);
   }
 
   private static KeyValue version(String key, long created, long changed, long lease) {

@@ -64,7 +64,7 @@ class SnapshotTest {
       driver.store().install(copy());
       driver.put("b", "1");
       assertEquals("a=3", StoreDriver.show(
-          ((RangeAnswer.Held) view.range(RangeQuery.all(KeyRange.ALL), 1000)).result()));
+          ((RangeOutcome.Held) view.range(RangeQuery.all(KeyRange.ALL), 1000)).result()));
     }
     assertEquals("a=2 b=1", driver.all());
     assertFalse(Files.exists(directory.resolve("store/state-1")));

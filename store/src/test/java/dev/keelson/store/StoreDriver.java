@@ -100,8 +100,8 @@ final class StoreDriver implements AutoCloseable {
   RangeResult read(RangeQuery query) {
     try (var view = store.view()) {
       return switch (view.range(query, Long.MAX_VALUE)) {
-        case RangeAnswer.Held(var result) -> result;
-        case RangeAnswer.Streamed _, RangeAnswer.Refused _ -> throw new AssertionError(query);
+        case RangeOutcome.Held(var result) -> result;
+        case RangeOutcome.Streamed _, RangeOutcome.Refused _ -> throw new AssertionError(query);
       };
     }
   }
@@ -109,8 +109,8 @@ final class StoreDriver implements AutoCloseable {
   Refusal refused(RangeQuery query) {
     try (var view = store.view()) {
       return switch (view.range(query, Long.MAX_VALUE)) {
-        case RangeAnswer.Refused(var refusal) -> refusal;
-        case RangeAnswer.Held _, RangeAnswer.Streamed _ -> throw new AssertionError(query);
+        case RangeOutcome.Refused(var refusal) -> refusal;
+        case RangeOutcome.Held _, RangeOutcome.Streamed _ -> throw new AssertionError(query);
       };
     }
   }

@@ -129,7 +129,7 @@ class StoreTest {
     try (var view = driver.store().view()) {
       driver.put("a", "2");
       assertEquals(2, view.revision());
-      var held = (RangeAnswer.Held) view.range(RangeQuery.all(KeyRange.ALL), 1 << 20);
+      var held = (RangeOutcome.Held) view.range(RangeQuery.all(KeyRange.ALL), 1 << 20);
       assertEquals("a=1", StoreDriver.show(held.result()));
     }
   }

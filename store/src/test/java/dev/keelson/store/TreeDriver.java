@@ -151,7 +151,7 @@ final class TreeDriver implements AutoCloseable {
   /** An event, or {@code code cause @index}. */
   static String show(TreeReply reply) {
     return switch (reply) {
-      case TreeReply.Happened(long _, var event) -> show(event);
+      case TreeReply.Succeeded(long _, var event) -> show(event);
       case TreeReply.Listed listed -> show(ListingCollector.whole(listed));
       case TreeReply.Refused(var refusal) ->
         (refusal.code().number() + " " + refusal.cause().toUtf8()).strip() + " @" + refusal.index();
@@ -161,7 +161,7 @@ final class TreeDriver implements AutoCloseable {
 
   /** {@code action node < prevNode}. */
   static String show(TreeEvent event) {
-    return event.action().word() + " " + show(event.node())
+    return event.action().jsonName() + " " + show(event.node())
         + event.prevNode().map(node -> " < " + show(node)).orElse("") + (event.refresh() ? " refresh" : "");
   }
 

@@ -93,7 +93,7 @@ final class TreeModel {
   TreeReply get(TreePath path, boolean recursive, long now) {
     try {
       Node node = find(path);
-      return new TreeReply.Happened(index, new TreeEvent(Action.GET,
+      return new TreeReply.Succeeded(index, new TreeEvent(Action.GET,
           show(node, now, node.dir ? (recursive ? Integer.MAX_VALUE : 1) : 0), Optional.empty(), false));
     } catch (No no) {
       return new TreeReply.Refused(no.refusal);
@@ -228,7 +228,7 @@ final class TreeModel {
 
   private TreeReply happened(TreeEvent event) {
     events.add(event);
-    return new TreeReply.Happened(index, event);
+    return new TreeReply.Succeeded(index, event);
   }
 
   private void compare(Node node, Comparison comparison) {

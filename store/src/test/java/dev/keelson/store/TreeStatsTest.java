@@ -80,7 +80,7 @@ class TreeStatsTest {
     tree.set("/foo", "1");
     tree.get("/foo");
     tree.get("/nix");
-    tree.tree().gotten(false);
+    tree.tree().countGet(false);
     assertEquals("getsSuccess=1 getsFail=2 setsSuccess=1", counted());
     tree.driver.reopen();
     assertEquals("setsSuccess=1", counted());
@@ -96,6 +96,6 @@ class TreeStatsTest {
   private String counted() {
     TreeStats stats = tree.tree().stats(0);
     return Arrays.stream(TreeCounter.values()).filter(counter -> stats.count(counter) != 0)
-        .map(counter -> counter.field() + "=" + stats.count(counter)).collect(Collectors.joining(" "));
+        .map(counter -> counter.jsonName() + "=" + stats.count(counter)).collect(Collectors.joining(" "));
   }
 }

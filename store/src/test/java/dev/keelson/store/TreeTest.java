@@ -247,7 +247,7 @@ class TreeTest {
     tree.set("/foo", "bar");
     assertEquals(1, tree.driver.store().revision());
     try (var view = tree.driver.store().view()) {
-      assertEquals(new HashAnswer.Hash(0, 1, -1), view.hash(0));
+      assertEquals(new HashOutcome.Hash(0, 1, -1), view.hash(0));
     }
     tree.driver.put("k", "v");
     assertEquals("set /foo=baz 2/2 < /foo=bar 1/1", tree.set("/foo", "baz"));

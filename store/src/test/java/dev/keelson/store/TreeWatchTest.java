@@ -261,7 +261,7 @@ class TreeWatchTest {
     tree.deleteAll("/dir");
     tree.driver.received.treeListener = hub::changed;
     tree.set("/dir/key", "2");
-    hub.jumped();
+    hub.requestCatchUp();
     assertEquals(List.of("set /dir/key=1 2/2 < /dir/key=0 1/1", "delete /dir/ 3/1 < /dir/ 1/1", "set /dir/key=2 4/4"),
         watch.taken());
   }
@@ -273,7 +273,7 @@ class TreeWatchTest {
     for (int i = 0; i < 1_001; i++) {
       tree.set("/bar", "v");
     }
-    hub.jumped();
+    hub.requestCatchUp();
     assertEquals(List.of("end"), watch.taken());
     assertEquals(0, hub.watchers());
   }

@@ -181,12 +181,12 @@ class TxnTest {
     }
     var all = StoreDriver.reading(RangeQuery.all(KeyRange.ALL));
     try (var view = driver.store().view()) {
-      assertEquals(new Refusal.AnswerTooLong(false), StoreDriver.refusal(view.readOnlyTxn(StoreDriver.doing(all))));
+      assertEquals(new Refusal.ResponseTooLarge(false), StoreDriver.refusal(view.readOnlyTxn(StoreDriver.doing(all))));
     }
-    assertEquals(new Refusal.AnswerTooLong(true),
+    assertEquals(new Refusal.ResponseTooLarge(true),
         StoreDriver.refusal(driver.run(StoreDriver.doing(txnPut("new", "1"), all))));
     assertEquals(1, driver.read(RangeQuery.all(StoreDriver.one("new"))).count());
-    assertEquals(new Refusal.AnswerTooLong(true),
+    assertEquals(new Refusal.ResponseTooLarge(true),
         StoreDriver.refusal(driver.run(StoreDriver.deleting(StoreDriver.range("k", "l")))));
     assertEquals("a=1 new=1", driver.all());
   }

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.acceptance.install.Packages;
 import dev.keelson.images.archive.ArchiveWriter;
+import dev.keelson.images.build.HostPrograms;
 import dev.keelson.images.build.ImageSettings;
-import dev.keelson.images.build.Machine;
 import dev.keelson.images.build.RootDirectory;
 import dev.keelson.images.oci.ImageName;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,9 +50,9 @@ abstract class ImageCases {
   }
 
   private static Path greeter(String greeting, Path directory) throws IOException {
-    try (var scratch = Scratch.temporary()) {
-      var root = RootDirectory.debian().busybox(Machine.program("busybox").orElseThrow())
-          .text("/greeting", RootDirectory.DATA, greeting);
+    try (var scratch = ScratchDirectory.temporary()) {
+      var root = RootDirectory.debian().busybox(HostPrograms.program("busybox").orElseThrow())
+          .text("/greeting", RootDirectory.FILE_MODE, greeting);
       var image = new ImageSettings().cmd("cat", "/greeting").build(List.of(root.toLayer(scratch)), scratch);
       var archive = directory.resolve(greeting + ".tar");
       ArchiveWriter.write(Map.of(ImageName.of(LATEST), image, ImageName.of(TAGGED), image), archive);

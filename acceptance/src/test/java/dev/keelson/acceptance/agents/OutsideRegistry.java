@@ -45,7 +45,7 @@ final class OutsideRegistry implements AutoCloseable {
       List.of("registry-1.docker.io", "registry.test", "tokens.test", "blobs.test");
   private static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
 
-  private final Identity identity = NodeCredentials.serving(new Issuer(InstantSource.system(), new SecureRandom()),
+  private final Identity identity = NodeCredentials.selfSigned(new Issuer(InstantSource.system(), new SecureRandom()),
       "outside", new ServingNames(HOSTS, List.of()), Duration.ofDays(1));
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Map<String, byte[]> manifests = new ConcurrentHashMap<>();

@@ -3,7 +3,7 @@ package dev.keelson.acceptance.agents;
 import static java.util.stream.Collectors.joining;
 
 import dev.keelson.agent.plugin.proto.PluginInfo;
-import dev.keelson.images.build.Machine;
+import dev.keelson.images.build.HostPrograms;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -39,7 +39,7 @@ final class PodProgram {
     var jars = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(Path::of)
         .filter(entry -> GRPC_JAR.matcher(String.valueOf(entry.getFileName())).matches());
     var classPath = Stream.concat(Stream.of(location(main), location(PluginInfo.class)), jars).distinct().toList();
-    var libraries = Machine.libraries(List.of(java, home.resolve("lib/server/libjvm.so"))).stream()
+    var libraries = HostPrograms.libraries(List.of(java, home.resolve("lib/server/libjvm.so"))).stream()
         .filter(library -> !library.startsWith(home)).toList();
     var paths = Stream.of(List.of(home), libraries, classPath).flatMap(List::stream).toList();
     var command = "'%s', %s, -cp, '%s', %s".formatted(

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.acceptance.cluster.Await;
 import dev.keelson.images.archive.ArchiveWriter;
+import dev.keelson.images.build.HostPrograms;
 import dev.keelson.images.build.ImageSettings;
-import dev.keelson.images.build.Machine;
 import dev.keelson.images.build.RootDirectory;
 import dev.keelson.images.oci.ImageName;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,17 +84,17 @@ final class Postgres implements AutoCloseable {
       home = versions.filter(version -> Files.exists(version.resolve("bin/postgres"))).max(Comparator.naturalOrder())
           .orElseThrow();
     }
-    var root = RootDirectory.debian().busybox(Machine.program("busybox").orElseThrow())
+    var root = RootDirectory.debian().busybox(HostPrograms.program("busybox").orElseThrow())
         .copyInPlace(List.of(Path.of("/usr/share/postgresql/" + home.getFileName())))
         .copyInPlace(List.of(Path.of("/usr/share/zoneinfo/Etc")))
-        .text("/etc/passwd", RootDirectory.DATA, "postgres:x:999:999::/tmp:/bin/sh\n")
-        .text("/start", RootDirectory.PROGRAM, START);
+        .text("/etc/passwd", RootDirectory.FILE_MODE, "postgres:x:999:999::/tmp:/bin/sh\n")
+        .text("/start", RootDirectory.EXECUTABLE_MODE, START);
     for (var file : List.of("bin/postgres", "bin/initdb", "lib/plpgsql.so", "lib/dict_snowball.so", "lib/amcheck.so")) {
       root.program(home.resolve(file).toString(), home.resolve(file));
     }
     var settings = new ImageSettings().env("PGBIN=" + home.resolve("bin")).env("PGDATA=/data/pg").env("TZ=Etc/UTC")
         .user("999:999").stopSignal("SIGINT").cmd("/start");
-    try (var scratch = Scratch.temporary()) {
+    try (var scratch = ScratchDirectory.temporary()) {
       var image = settings.build(List.of(root.toLayer(scratch)), scratch);
       ArchiveWriter.write(Map.of(ImageName.of("postgres:debian"), image), archive);
     }

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.images.archive.ArchiveWriter;
+import dev.keelson.images.build.HostPrograms;
 import dev.keelson.images.build.ImageSettings;
-import dev.keelson.images.build.Machine;
 import dev.keelson.images.build.RootDirectory;
 import dev.keelson.images.oci.ImageName;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -64,11 +64,11 @@ record SharedImageCases(Site site, NatCluster cluster) {
 
   /** Builds an archive, and returns the command that loads it. */
   private String load(String greeting) throws IOException {
-    try (var scratch = Scratch.temporary()) {
+    try (var scratch = ScratchDirectory.temporary()) {
       // Enough for several pieces, even when compressed.
       var filler = new Random(1).longs(600_000).mapToObj(Long::toHexString).collect(Collectors.joining());
-      var root = RootDirectory.debian().busybox(Machine.program("busybox").orElseThrow())
-          .text("/greeting", RootDirectory.DATA, greeting).text("/filler", RootDirectory.DATA, filler);
+      var root = RootDirectory.debian().busybox(HostPrograms.program("busybox").orElseThrow())
+          .text("/greeting", RootDirectory.FILE_MODE, greeting).text("/filler", RootDirectory.FILE_MODE, filler);
       var image = new ImageSettings().cmd("cat", "/greeting").build(List.of(root.toLayer(scratch)), scratch);
       ArchiveWriter.write(Map.of(ImageName.of(IMAGE), image), site.share().resolve(greeting + ".tar"));
       return "keelson images load /mnt/" + greeting + ".tar";

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.acceptance.cluster.Await;
 import dev.keelson.acceptance.cluster.Program;
-import dev.keelson.agent.node.join.AuthorityAdoption;
+import dev.keelson.agent.node.join.CaAdoption;
 import dev.keelson.agent.node.join.Joining;
 import dev.keelson.agent.node.join.KnownServers;
 import dev.keelson.agent.node.join.MemberTransport;
@@ -132,7 +132,7 @@ final class KeyRotationIT {
     serving.start(_ -> { });
     Await.until("the node has a serving certificate", JoiningServer.LIMIT, () -> "", () -> Files.exists(file));
     var follower = parts.add(RotationFollower.start(
-        NodeRotation.AUTHORITIES, "n1", client, new AuthorityAdoption(member, servers, serving, _ -> { })));
+        NodeRotation.AUTHORITIES, "n1", client, new CaAdoption(member, servers, serving, _ -> { })));
     var _ = parts.add(Informer.start(client, ResourceTypes.NODES, Selection.ofFields("metadata.name=n1"),
         new SplittableRandom(1)))
               .listen((_, after) -> after.map(Node::of).ifPresent(follower::nodeChanged));

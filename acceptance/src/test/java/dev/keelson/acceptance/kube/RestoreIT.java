@@ -113,7 +113,8 @@ final class RestoreIT {
     var info = new NodeInfo(name, List.of("127.0.0.1"), Map.of("cpu", "1"), Map.of(),
         new NodeInfo.Machine("amd64", "6.1", "Debian", "containerd://1.6.20", "v1.32.0"));
     var node = Heartbeats.start(new RestClient(api),
-        new LiveNode(info, info.capacity(), new MachineIds("m", "s", "b"), 10_250, NodeHealth.WELL, EventRecorder.NONE),
+        new LiveNode(info, info.capacity(), new MachineIds("m", "s", "b"), 10_250, NodeHealth.HEALTHY,
+            EventRecorder.NONE),
         Registration.ALWAYS, LeaseWriter.PLAIN, InstantSource.system(), new SecureRandom());
     node.awaitRegistered();
     return node;

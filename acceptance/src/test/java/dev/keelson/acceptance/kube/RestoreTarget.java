@@ -17,7 +17,7 @@ public record RestoreTarget(Path data, Path pki, String peerUrl) {
     try (var file = BackupFile.open(backup)) {
       var unlocked = file.unlock(secret);
       unlocked.extractStore(new Successor(data).store());
-      new RestoredCluster(data).found(List.of(peerUrl), replaced, Instant.now());
+      new RestoredCluster(data).startNewCluster(List.of(peerUrl), replaced, Instant.now());
       SharedKeyFiles.install(pki, unlocked.contents().keys());
       return unlocked.contents();
     }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.keelson.images.build.Machine;
+import dev.keelson.images.build.HostPrograms;
 import dev.keelson.images.sample.SampleImages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ final class SampleApplicationsTest {
 
   @BeforeAll
   static void buildImages(@TempDir Path storage) throws IOException {
-    assumeTrue(Machine.run(List.of("unshare", "--net", "--mount", "--pid", "--fork", "true")).status() == 0,
+    assumeTrue(HostPrograms.run(List.of("unshare", "--net", "--mount", "--pid", "--fork", "true")).status() == 0,
         "needs root, for namespaces");
     assumeTrue(Collections.disjoint(SampleImages.missingPackages(),
         List.of("busybox-static", "perl-base", "redis-server", "redis-tools")), "needs busybox, Perl and Redis");

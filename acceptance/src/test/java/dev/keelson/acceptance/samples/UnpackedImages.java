@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.acceptance.cluster.Ran;
-import dev.keelson.images.build.Machine;
+import dev.keelson.images.build.HostPrograms;
 import dev.keelson.images.build.RootDirectory;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.ImageName;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import dev.keelson.images.registry.RegistryStorage;
 import dev.keelson.images.sample.SampleImages;
 import java.io.IOException;
@@ -34,9 +34,9 @@ final class UnpackedImages {
   UnpackedImages(Path directory) throws IOException {
     this.directory = directory;
     storage = new RegistryStorage(directory.resolve("storage"));
-    SampleImages.make(storage.directory());
-    try (var scratch = Scratch.temporary()) {
-      tools = unpack(RootDirectory.debian().program(SETPRIV, Machine.program("setpriv").orElseThrow())
+    SampleImages.buildAll(storage.directory());
+    try (var scratch = ScratchDirectory.temporary()) {
+      tools = unpack(RootDirectory.debian().program(SETPRIV, HostPrograms.program("setpriv").orElseThrow())
           .toLayer(scratch).blob());
     }
   }

@@ -29,16 +29,16 @@ public final class AdmissionChecks {
    */
   public static Optional<Refusal> refusal(Node node, Collection<Pod> running, Pod pod, Set<Pressure> pressures) {
     if (PodPriority.isCritical(pod)) {
-      return affinity(node, pod).or(() -> ports(running, pod)).or(() -> noVictims(node, running, pod))
-          .or(() -> shortage(node, running, pod));
+      return checkAffinity(node, pod).or(() -> checkPorts(running, pod)).or(() -> checkPreemption(node, running, pod))
+          .or(() -> checkResources(node, running, pod));
     }
-    return pressure(pod, pressures)
-        .or(() -> shortage(node, running, pod))
-        .or(() -> affinity(node, pod))
-        .or(() -> ports(running, pod));
+    return checkPressure(pod, pressures)
+        .or(() -> checkResources(node, running, pod))
+        .or(() -> checkAffinity(node, pod))
+        .or(() -> checkPorts(running, pod));
   }
 
-  private static Optional<Refusal> pressure(Pod pod, Set<Pressure> pressures) {
+  private static Optional<Refusal> checkPressure(Pod pod, Set<Pressure> pressures) {
     boolean onlyMemory = pressures.equals(Set.of(Pressure.MEMORY));
     if (pressures.isEmpty()
         || (onlyMemory && (QosClass.of(pod.spec()) != QosClass.BEST_EFFORT || toleratesMemoryPressure(pod)))) {
@@ -61,13 +61,13 @@ public final class AdmissionChecks {
     return false;
   }
 
-  private static Optional<Refusal> shortage(Node node, Collection<Pod> running, Pod pod) {
-    return Demand.shortages(node, running, pod).stream().findFirst()
+  private static Optional<Refusal> checkResources(Node node, Collection<Pod> running, Pod pod) {
+    return ResourceFit.shortages(node, running, pod).stream().findFirst()
         .map(first -> new Refusal("OutOf" + first.resource(), first.message()));
   }
 
   /** Rejects a critical pod for which {@link Preemption} cannot make room. */
-  private static Optional<Refusal> noVictims(Node node, Collection<Pod> running, Pod pod) {
+  private static Optional<Refusal> checkPreemption(Node node, Collection<Pod> running, Pod pod) {
     var missing = Preemption.unobtainable(node, running, pod).entrySet().stream()
         .map(each -> "(res: " + each.getKey() + ", q: " + each.getValue() + "), ").collect(Collectors.joining());
     return missing.isEmpty() ? Optional.empty() : Optional.of(new Refusal("UnexpectedAdmissionError",
@@ -75,19 +75,20 @@ public final class AdmissionChecks {
             + " to preempt: no set of running pods found to reclaim resources: [" + missing + "]"));
   }
 
-  private static Optional<Refusal> affinity(Node node, Pod pod) {
+  private static Optional<Refusal> checkAffinity(Node node, Pod pod) {
     return NodeMatch.matches(node, pod) ? Optional.empty()
-        : failed("NodeAffinity", "node(s) didn't match Pod's node affinity/selector");
+        : predicateFailed("NodeAffinity", "node(s) didn't match Pod's node affinity/selector");
   }
 
-  private static Optional<Refusal> ports(Collection<Pod> running, Pod pod) {
+  private static Optional<Refusal> checkPorts(Collection<Pod> running, Pod pod) {
     var wanted = HostPort.of(pod);
     boolean taken = !wanted.isEmpty() && running.stream().map(HostPort::of).flatMap(List::stream)
         .anyMatch(port -> wanted.stream().anyMatch(port::conflictsWith));
-    return taken ? failed("NodePorts", "node(s) didn't have free ports for the requested pod ports") : Optional.empty();
+    return taken ? predicateFailed("NodePorts", "node(s) didn't have free ports for the requested pod ports")
+        : Optional.empty();
   }
 
-  private static Optional<Refusal> failed(String predicate, String why) {
+  private static Optional<Refusal> predicateFailed(String predicate, String why) {
     return Optional.of(new Refusal(predicate, "Predicate " + predicate + " failed: " + why));
   }
 }

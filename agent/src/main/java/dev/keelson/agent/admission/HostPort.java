@@ -7,7 +7,7 @@ import java.util.List;
 
 /** A port of the node that a pod uses. */
 record HostPort(String address, Protocol protocol, int port) {
-  private static final String EVERY = "0.0.0.0";
+  private static final String ANY_ADDRESS = "0.0.0.0";
 
   static List<HostPort> of(Pod pod) {
     var ports = new ArrayList<HostPort>();
@@ -15,7 +15,7 @@ record HostPort(String address, Protocol protocol, int port) {
       for (var port : container.ports()) {
         if (port.hostPort() > 0) {
           var address = port.hostIP();
-          ports.add(new HostPort(address.isEmpty() ? EVERY : address, port.protocol().orElse(Protocol.TCP),
+          ports.add(new HostPort(address.isEmpty() ? ANY_ADDRESS : address, port.protocol().orElse(Protocol.TCP),
               port.hostPort()));
         }
       }
@@ -25,6 +25,6 @@ record HostPort(String address, Protocol protocol, int port) {
 
   boolean conflictsWith(HostPort other) {
     return port == other.port && protocol == other.protocol
-        && (address.equals(other.address) || address.equals(EVERY) || other.address.equals(EVERY));
+        && (address.equals(other.address) || address.equals(ANY_ADDRESS) || other.address.equals(ANY_ADDRESS));
   }
 }

@@ -22,20 +22,20 @@ public final class Preemption {
     if (!PodPriority.isCritical(pod) || !unobtainable(node, running, pod).isEmpty()) {
       return List.of();
     }
-    var missing = Demand.missing(node, running, pod);
+    var missing = ResourceFit.missing(node, running, pod);
     var victims = new ArrayList<Pod>();
     var lowerClasses = new ArrayList<>(candidates(running, pod));
     for (var qos : List.of(QosClass.GUARANTEED, QosClass.BURSTABLE, QosClass.BEST_EFFORT)) {
-      var ofClass = new ArrayList<>(
+      var inClass = new ArrayList<>(
           lowerClasses.stream().filter(each -> QosClass.of(each.spec()) == qos).toList());
-      lowerClasses.removeAll(ofClass);
+      lowerClasses.removeAll(inClass);
       // Preempt pods of this class only for what the lower classes cannot free.
-      var share = without(without(missing, victims), lowerClasses);
+      var share = subtractRequests(subtractRequests(missing, victims), lowerClasses);
       while (!share.isEmpty()) {
-        var victim = closest(ofClass, share);
-        ofClass.remove(victim);
+        var victim = closest(inClass, share);
+        inClass.remove(victim);
         victims.add(victim);
-        share = without(share, List.of(victim));
+        share = subtractRequests(share, List.of(victim));
       }
     }
     return List.copyOf(victims.reversed());
@@ -43,7 +43,7 @@ public final class Preemption {
 
   /** Returns what the pod would still lack, by resource, after all pods that it outranks are gone. */
   static Map<String, Long> unobtainable(Node node, Collection<Pod> running, Pod pod) {
-    return without(Demand.missing(node, running, pod), candidates(running, pod));
+    return subtractRequests(ResourceFit.missing(node, running, pod), candidates(running, pod));
   }
 
   private static List<Pod> candidates(Collection<Pod> running, Pod critical) {
@@ -53,21 +53,21 @@ public final class Preemption {
 
   private static Pod closest(List<Pod> pods, Map<String, Long> missing) {
     return pods.stream().min(Comparator.comparingDouble((Pod pod) -> distance(pod, missing))
-        .thenComparingLong(pod -> Demand.of(pod).getOrDefault("memory", 0L))
-        .thenComparingLong(pod -> Demand.of(pod).getOrDefault("cpu", 0L))).orElseThrow();
+        .thenComparingLong(pod -> ResourceFit.requestsOf(pod).getOrDefault("memory", 0L))
+        .thenComparingLong(pod -> ResourceFit.requestsOf(pod).getOrDefault("cpu", 0L))).orElseThrow();
   }
 
   /** Measures what is still missing without this pod, in fractions, so that bytes do not outweigh CPUs. */
   private static double distance(Pod pod, Map<String, Long> missing) {
-    var left = without(missing, List.of(pod));
+    var left = subtractRequests(missing, List.of(pod));
     return missing.entrySet().stream()
         .mapToDouble(each -> Math.pow(left.getOrDefault(each.getKey(), 0L) / (double) each.getValue(), 2)).sum();
   }
 
-  private static Map<String, Long> without(Map<String, Long> missing, List<Pod> pods) {
+  private static Map<String, Long> subtractRequests(Map<String, Long> missing, List<Pod> pods) {
     var left = new TreeMap<>(missing);
     for (var pod : pods) {
-      Demand.of(pod).forEach(
+      ResourceFit.requestsOf(pod).forEach(
           (name, freed) -> left.computeIfPresent(name, (_, amount) -> amount > freed ? amount - freed : null));
     }
     return left;

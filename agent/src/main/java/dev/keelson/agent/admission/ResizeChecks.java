@@ -18,8 +18,8 @@ public final class ResizeChecks {
    * @param resized the same pod with its desired size
    */
   public static Optional<PendingResize> refusal(Node node, Collection<Pod> others, Pod pod, Pod resized) {
-    var allocated = Demand.of(pod);
-    var shortages = Demand.shortages(node, others, resized).stream()
+    var allocated = ResourceFit.requestsOf(pod);
+    var shortages = ResourceFit.shortages(node, others, resized).stream()
         .filter(each -> each.requested() > allocated.getOrDefault(each.resource(), 0L)).toList();
     return shortages.stream().filter(each -> each.requested() > each.capacity()).findFirst()
         .map(first -> PendingResize.infeasible("Node didn't have enough capacity: " + first.resource()

@@ -28,12 +28,13 @@ public final class CgroupCheck {
 
   /** Returns what is wrong, if anything is. {@code root} is the root directory, except in tests. */
   public static Optional<Problem> problem(Path root) throws IOException {
-    var mounts = Mount.table(root.resolve("proc/self/mountinfo"));
-    var available = Mounts.isUnified(mounts)
-        ? ControlFiles.words(root.resolve("sys/fs/cgroup"), "cgroup.controllers") : Mounts.places(mounts).keySet();
+    var mounts = Mount.readTable(root.resolve("proc/self/mountinfo"));
+    var available = CgroupMounts.isUnified(mounts)
+        ? ControlFiles.words(root.resolve("sys/fs/cgroup"), "cgroup.controllers") : CgroupMounts.v1MountPoints(mounts)
+        .keySet();
     if (available.isEmpty()) {
-      return Optional.of(new Problem("no cgroup controllers are mounted at " + Mounts.USUAL,
-          "run \"mount -t cgroup2 cgroup2 " + Mounts.USUAL + "\"; a container needs --privileged"));
+      return Optional.of(new Problem("no cgroup controllers are mounted at " + CgroupMounts.DEFAULT_ROOT,
+          "run \"mount -t cgroup2 cgroup2 " + CgroupMounts.DEFAULT_ROOT + "\"; a container needs --privileged"));
     }
     var missing = REQUIRED.stream().filter(controller -> !available.contains(controller)).toList();
     if (missing.isEmpty()) {

@@ -31,40 +31,40 @@ public enum CgroupDriver {
   }
 
   /** Returns the cgroup of a QoS class. */
-  String path(QosClass quality) {
-    if (directory(quality).isEmpty()) {
+  String path(QosClass qosClass) {
+    if (directory(qosClass).isEmpty()) {
       return top();
     }
-    return top() + "/" + (this == SYSTEMD ? TOP + "-" + directory(quality) + SLICE : directory(quality));
+    return top() + "/" + (this == SYSTEMD ? TOP + "-" + directory(qosClass) + SLICE : directory(qosClass));
   }
 
   /** Returns a pod's cgroup. Slice names replace the UID's dashes, because a dash separates levels there. */
-  String path(QosClass quality, String podUid) {
-    return path(quality) + "/" + podPrefix(quality) + (this == SYSTEMD ? podUid.replace('-', '_') + SLICE : podUid);
+  String path(QosClass qosClass, String podUid) {
+    return path(qosClass) + "/" + podPrefix(qosClass) + (this == SYSTEMD ? podUid.replace('-', '_') + SLICE : podUid);
   }
 
   /** Guaranteed pods have no QoS cgroup: they are directly below {@link #top}. */
-  private static String directory(QosClass quality) {
-    return switch (quality) {
+  private static String directory(QosClass qosClass) {
+    return switch (qosClass) {
       case GUARANTEED -> "";
       case BURSTABLE -> "burstable";
       case BEST_EFFORT -> "besteffort";
     };
   }
 
-  private String podPrefix(QosClass quality) {
+  private String podPrefix(QosClass qosClass) {
     if (this == CGROUPFS) {
       return POD;
     }
-    return TOP + "-" + (directory(quality).isEmpty() ? "" : directory(quality) + "-") + POD;
+    return TOP + "-" + (directory(qosClass).isEmpty() ? "" : directory(qosClass) + "-") + POD;
   }
 
   /** Returns the pod UID in the name of a child of a QoS cgroup; empty if the child is not a pod's cgroup. */
-  Optional<String> podUid(QosClass quality, String group) {
-    if (!group.startsWith(podPrefix(quality))) {
+  Optional<String> podUid(QosClass qosClass, String group) {
+    if (!group.startsWith(podPrefix(qosClass))) {
       return Optional.empty();
     }
-    var rest = group.substring(podPrefix(quality).length());
+    var rest = group.substring(podPrefix(qosClass).length());
     return Optional.of(this == SYSTEMD ? rest.replace(SLICE, "").replace('_', '-') : rest);
   }
 

@@ -28,9 +28,9 @@ public final class CgroupRemoval {
 
   public static CgroupRemoval of(List<Mount> mounts) {
     return new CgroupRemoval(mounts.stream()
-        .filter(mount -> mount.type().startsWith("cgroup") && mount.target().startsWith(Mounts.USUAL)
-            && !mount.root().startsWith(Mounts.FOREIGN))
-        .map(Mount::target).distinct().toList(), SliceUnits.HERE);
+        .filter(mount -> mount.type().startsWith("cgroup") && mount.target().startsWith(CgroupMounts.DEFAULT_ROOT)
+            && !mount.root().startsWith(CgroupMounts.FOREIGN_ROOT))
+        .map(Mount::target).distinct().toList(), SliceUnits.SYSTEM);
   }
 
   /** Returns the processes of these pods only, because a kubelet's pods may be in the same tree. */
@@ -45,7 +45,7 @@ public final class CgroupRemoval {
   }
 
   private List<String> paths(CgroupDriver driver, Set<String> podUids) {
-    return Stream.of(QosClass.values()).flatMap(quality -> podUids.stream().map(uid -> driver.path(quality, uid)))
+    return Stream.of(QosClass.values()).flatMap(qosClass -> podUids.stream().map(uid -> driver.path(qosClass, uid)))
         .filter(path -> hierarchies.stream().anyMatch(root -> Files.exists(root.resolve(path)))).toList();
   }
 
@@ -62,11 +62,11 @@ public final class CgroupRemoval {
    * Returns whether no tree of the agent is left.
    */
   public boolean remove(Set<String> podUids) throws IOException, InterruptedException {
-    boolean gone = true;
+    boolean removed = true;
     for (var driver : CgroupDriver.values()) {
-      gone &= remove(driver, podUids);
+      removed &= remove(driver, podUids);
     }
-    return gone;
+    return removed;
   }
 
   /** Removes the tree that another driver has left, unless something runs in it. */
@@ -101,11 +101,11 @@ public final class CgroupRemoval {
   }
 
   private boolean removeEverywhere(String path) throws IOException, InterruptedException {
-    boolean gone = true;
+    boolean removed = true;
     for (var root : hierarchies) {
-      gone &= WHILE_BUSY.until(() -> tryRemove(root.resolve(path)));
+      removed &= WHILE_BUSY.until(() -> tryRemove(root.resolve(path)));
     }
-    return gone;
+    return removed;
   }
 
   private static boolean tryRemove(Path group) throws IOException {

@@ -27,15 +27,15 @@ public record ContainerResources(long cpuShares, long cpuQuota, long cpuPeriod, 
   /** Computes the limits from the container's spec and the machine's total memory. */
   public static ContainerResources of(Pod pod, Container container, long machineMemoryBytes) {
     var limits = limits(pod, container);
-    var requests = PodAmounts.requestsOf(container).over(limits); // a missing request defaults to the limit
-    return new ContainerResources(CpuShare.shares(requests.get("cpu").milliValue()),
-        limits.isPositive("cpu") ? CpuShare.quota(limits.get("cpu").milliValue()) : 0, CpuShare.PERIOD,
+    var requests = PodAmounts.requestsOf(container).withDefaults(limits); // a missing request defaults to the limit
+    return new ContainerResources(CpuUnits.shares(requests.get("cpu").milliValue()),
+        limits.isPositive("cpu") ? CpuUnits.quota(limits.get("cpu").milliValue()) : 0, CpuUnits.PERIOD,
         limits.get("memory").value(), oomScoreAdj(pod, container, machineMemoryBytes), Map.of(), Map.of());
   }
 
   /** A container without a limit of its own has the pod-level limit. */
   static Amounts limits(Pod pod, Container container) {
-    return PodAmounts.limitsOf(container).positive().over(PodAmounts.limitsOf(pod.spec()));
+    return PodAmounts.limitsOf(container).positive().withDefaults(PodAmounts.limitsOf(pod.spec()));
   }
 
   ContainerResources withLimits(long cpuQuota, long memoryLimitBytes) {
@@ -62,13 +62,13 @@ public record ContainerResources(long cpuShares, long cpuQuota, long cpuPeriod, 
 
   /** Returns the container's request plus an equal share of the pod-level request that no container claims. */
   private static long memoryRequest(Pod pod, Container container) {
-    long own = PodAmounts.requestsOf(container).over(PodAmounts.limitsOf(container)).get("memory").value();
+    long own = PodAmounts.requestsOf(container).withDefaults(PodAmounts.limitsOf(container)).get("memory").value();
     var spec = pod.spec();
-    long ofPod = PodAmounts.requestsOf(spec).get("memory").value();
-    if (ofPod == 0) {
+    long podRequest = PodAmounts.requestsOf(spec).get("memory").value();
+    if (podRequest == 0) {
       return own;
     }
-    long spare = Math.max(0, ofPod - PodAmounts.containerRequests(spec).get("memory").value());
+    long spare = Math.max(0, podRequest - PodAmounts.containerRequests(spec).get("memory").value());
     return own + spare / (spec.containers().size() + spec.initContainers().size());
   }
 }

@@ -51,15 +51,15 @@ final class ControlFiles {
   }
 
   /** Parses a file with lines of the form {@code NAME NUMBER}. */
-  static Map<String, Long> table(Path directory, String file) throws IOException {
-    var table = new HashMap<String, Long>();
+  static Map<String, Long> keyedValues(Path directory, String file) throws IOException {
+    var keyedValues = new HashMap<String, Long>();
     text(directory, file).lines().forEach(line -> {
       int blank = line.indexOf(' ');
       if (blank > 0) {
-        table.put(line.substring(0, blank), Long.parseLong(line.substring(blank + 1).strip()));
+        keyedValues.put(line.substring(0, blank), Long.parseLong(line.substring(blank + 1).strip()));
       }
     });
-    return table;
+    return keyedValues;
   }
 
   /** Returns the PIDs in a cgroup and its descendants. */

@@ -27,7 +27,7 @@ public record DriverChoice(Optional<CgroupDriver> flag, Set<CgroupDriver> inUse,
     if (problem.isPresent()) {
       throw new IOException(problem.get().toString());
     }
-    var tree = Mounts.tree(Mount.table(root.resolve("proc/self/mountinfo")));
+    var tree = CgroupMounts.tree(Mount.readTable(root.resolve("proc/self/mountinfo")));
     var inUse = EnumSet.noneOf(CgroupDriver.class);
     for (var driver : CgroupDriver.values()) {
       if (!tree.processes(driver.top()).isEmpty()) {
@@ -41,10 +41,10 @@ public record DriverChoice(Optional<CgroupDriver> flag, Set<CgroupDriver> inUse,
   }
 
   /** Chooses for the agent's own containerd. Containers cannot be moved, so their driver is kept while they run. */
-  public CgroupDriver forOwnRuntime(String ociRuntime) throws IOException {
+  public CgroupDriver forManagedRuntime(String ociRuntime) throws IOException {
     // Only runc talks to systemd directly when there is no D-Bus daemon.
     boolean reachesSystemd = systemBus || Path.of(ociRuntime).endsWith("runc");
-    var wanted = usable(flag.orElse(systemd && reachesSystemd ? CgroupDriver.SYSTEMD : CgroupDriver.CGROUPFS),
+    var wanted = requireUsable(flag.orElse(systemd && reachesSystemd ? CgroupDriver.SYSTEMD : CgroupDriver.CGROUPFS),
         "--cgroup-driver=systemd", "remove the flag");
     if (wanted == CgroupDriver.SYSTEMD && !reachesSystemd) {
       throw new IOException("--cgroup-driver=systemd: " + ociRuntime + " needs a D-Bus daemon to reach systemd;"
@@ -66,7 +66,7 @@ public record DriverChoice(Optional<CgroupDriver> flag, Set<CgroupDriver> inUse,
    *
    * @param configured the runtime's driver; empty if the runtime does not report it
    */
-  public CgroupDriver forOtherRuntime(Optional<CgroupDriver> configured) throws IOException {
+  public CgroupDriver forExternalRuntime(Optional<CgroupDriver> configured) throws IOException {
     if (configured.isPresent() && flag.isPresent() && !configured.equals(flag)) {
       throw new IOException("--cgroup-driver=" + flag.get() + ": the container runtime uses the cgroup driver "
           + configured.get() + "; remove the flag, or change the runtime's configuration (containerd: SystemdCgroup)");
@@ -79,7 +79,7 @@ public record DriverChoice(Optional<CgroupDriver> flag, Set<CgroupDriver> inUse,
     }
     runningInsteadOf(driver).ifPresent(other -> LOG.warn("Containers run with the cgroup driver {}, but the runtime"
         + " now uses {}; their pods have no metrics until they are deleted or the node reboots", other, driver));
-    return usable(driver, "the container runtime uses the cgroup driver systemd", "configure it for cgroupfs");
+    return requireUsable(driver, "the container runtime uses the cgroup driver systemd", "configure it for cgroupfs");
   }
 
   private Optional<CgroupDriver> runningInsteadOf(CgroupDriver wanted) {
@@ -87,7 +87,7 @@ public record DriverChoice(Optional<CgroupDriver> flag, Set<CgroupDriver> inUse,
         : inUse.stream().filter(driver -> systemd || driver != CgroupDriver.SYSTEMD).findAny();
   }
 
-  private CgroupDriver usable(CgroupDriver driver, String source, String remedy) throws IOException {
+  private CgroupDriver requireUsable(CgroupDriver driver, String source, String remedy) throws IOException {
     if (driver == CgroupDriver.SYSTEMD && !systemd) {
       throw new IOException(source + ", but systemd is not the init system of this machine: " + remedy);
     }

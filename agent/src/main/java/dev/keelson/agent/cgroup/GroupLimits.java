@@ -18,7 +18,7 @@ record GroupLimits(long cpuShares, long cpuQuota, long memoryBytes, long pidsMax
   }
 
   /** Returns these limits, raised to a cgroup's current ones where those are higher. */
-  GroupLimits atLeast(Ceilings present) {
+  GroupLimits atLeast(AppliedLimits present) {
     return new GroupLimits(cpuShares, higher(cpuQuota, present.cpuQuota()),
         higher(memoryBytes, present.memoryBytes()), pidsMax, hugePages);
   }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The cgroup hierarchy. Paths are relative to its mount point, such as {@code kubepods/burstable}. Thread-safe. */
-sealed interface GroupTree extends GroupWriter permits SplitTree, UnifiedTree {
+sealed interface GroupTree extends GroupWriter permits CgroupV1Tree, CgroupV2Tree {
   boolean exists(String path);
 
   /** Returns the directory of a group, in a hierarchy that has all its processes. */
@@ -28,9 +28,9 @@ sealed interface GroupTree extends GroupWriter permits SplitTree, UnifiedTree {
   /** Returns empty if the group does not exist. */
   Optional<Usage> usage(String path) throws IOException;
 
-  Ceilings ceilings(String path) throws IOException;
+  AppliedLimits appliedLimits(String path) throws IOException;
 
-  Transfers transfers(String path) throws IOException;
+  IoStats ioStats(String path) throws IOException;
 
   /** Returns the PIDs in a group and its descendants. */
   List<Long> processes(String path) throws IOException;

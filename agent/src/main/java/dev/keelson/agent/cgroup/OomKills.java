@@ -21,7 +21,7 @@ final class OomKills {
   }
 
   /** Starts tracking a pod, unless it is tracked already. Earlier kills are attributed to no container. */
-  synchronized void follow(String podUid, long kills) {
+  synchronized void track(String podUid, long kills) {
     byPod.putIfAbsent(podUid, new Count(kills));
   }
 

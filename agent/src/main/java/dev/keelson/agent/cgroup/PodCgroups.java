@@ -45,37 +45,39 @@ public final class PodCgroups {
    * @param proc the kernel's {@code /proc}
    * @param allocatable the node's allocatable resources; {@code pid}, if present, limits the processes of all pods
    *     together
-   * @param memoryFree the eviction threshold, which is added to the allocatable memory
+   * @param evictionThreshold the eviction threshold, which is added to the allocatable memory
    * @param podPidsMax processes and threads of each pod; no limit unless it is positive
    */
-  public static PodCgroups open(Path proc, Map<String, String> allocatable, Quantity memoryFree, long podPidsMax)
+  public static PodCgroups open(Path proc, Map<String, String> allocatable, Quantity evictionThreshold, long podPidsMax)
       throws IOException {
-    return open(Mounts.tree(Mount.table(proc.resolve("self/mountinfo"))), allocatable, memoryFree, podPidsMax);
+    return open(CgroupMounts.tree(Mount.readTable(proc.resolve("self/mountinfo"))), allocatable, evictionThreshold,
+        podPidsMax);
   }
 
   /** Like {@link #open(Path, Map, Quantity, long)}, but with the systemd driver. */
-  public static PodCgroups openSlices(Path proc, Map<String, String> allocatable, Quantity memoryFree, long podPidsMax)
-      throws IOException {
-    var tree = Mounts.tree(Mount.table(proc.resolve("self/mountinfo")));
-    return open(tree, Slices.open(tree, SliceUnits.HERE), CgroupDriver.SYSTEMD, allocatable, memoryFree, podPidsMax);
+  public static PodCgroups openSlices(Path proc, Map<String, String> allocatable, Quantity evictionThreshold,
+      long podPidsMax) throws IOException {
+    var tree = CgroupMounts.tree(Mount.readTable(proc.resolve("self/mountinfo")));
+    return open(tree, Slices.open(tree, SliceUnits.SYSTEM), CgroupDriver.SYSTEMD, allocatable, evictionThreshold,
+        podPidsMax);
   }
 
-  static PodCgroups open(GroupTree tree, Map<String, String> allocatable, Quantity memoryFree, long podPidsMax)
+  static PodCgroups open(GroupTree tree, Map<String, String> allocatable, Quantity evictionThreshold, long podPidsMax)
       throws IOException {
-    return open(tree, tree, CgroupDriver.CGROUPFS, allocatable, memoryFree, podPidsMax);
+    return open(tree, tree, CgroupDriver.CGROUPFS, allocatable, evictionThreshold, podPidsMax);
   }
 
   static PodCgroups open(GroupTree tree, GroupWriter writer, CgroupDriver driver, Map<String, String> allocatable,
-      Quantity memoryFree, long podPidsMax) throws IOException {
+      Quantity evictionThreshold, long podPidsMax) throws IOException {
     var hugePages = HugePages.among(tree.hasHugePages() ? allocatable.keySet() : Set.of());
     var groups = new PodCgroups(tree, writer, driver, podPidsMax, hugePages);
     long pids = Optional.ofNullable(allocatable.get("pid")).map(Long::parseLong).orElse(GroupLimits.NONE);
     var cpu = Quantity.parse(allocatable.getOrDefault("cpu", "0"));
-    var memory = Quantity.parse(allocatable.getOrDefault("memory", "0")).plus(memoryFree);
+    var memory = Quantity.parse(allocatable.getOrDefault("memory", "0")).plus(evictionThreshold);
     writer.prepare(driver.top(), new GroupLimits(
-        CpuShare.shares(cpu.milliValue()), GroupLimits.NONE, memory.value(), pids, Map.of()));
-    writer.prepare(driver.path(QosClass.BEST_EFFORT), GroupLimits.ofShares(CpuShare.SHARES_MIN));
-    groups.shareBurstable();
+        CpuUnits.shares(cpu.milliValue()), GroupLimits.NONE, memory.value(), pids, Map.of()));
+    writer.prepare(driver.path(QosClass.BEST_EFFORT), GroupLimits.ofShares(CpuUnits.SHARES_MIN));
+    groups.updateBurstableShares();
     return groups;
   }
 
@@ -87,17 +89,17 @@ public final class PodCgroups {
    */
   public String prepare(Pod pod) throws IOException {
     var path = path(pod);
-    widen(pod);
+    raiseLimits(pod);
     if (losesOomKills()) {
-      oomKills.follow(pod.uid(), tree.usage(path).map(Usage::oomKills).orElse(0L));
+      oomKills.track(pod.uid(), tree.usage(path).map(Usage::oomKills).orElse(0L));
     }
     return "/" + path;
   }
 
   /** Raises the limits of a pod's cgroup to the pod's size. If it has containers, none is lowered. */
-  public void widen(Pod pod) throws IOException {
+  public void raiseLimits(Pod pod) throws IOException {
     var path = path(pod);
-    write(pod, tree.children(path).isEmpty() ? limits(pod) : limits(pod).atLeast(tree.ceilings(path)));
+    write(pod, tree.children(path).isEmpty() ? limits(pod) : limits(pod).atLeast(tree.appliedLimits(path)));
   }
 
   /** Sets the limits of a pod's cgroup to the pod's size. Its containers' limits must not be higher. */
@@ -115,7 +117,7 @@ public final class PodCgroups {
       lock.lock();
       try {
         burstableMillis.put(pod.uid(), PodLimits.cpuMillis(pod));
-        shareBurstable();
+        updateBurstableShares();
       } finally {
         lock.unlock();
       }
@@ -124,18 +126,18 @@ public final class PodCgroups {
 
   /** Whether a container's cgroup has other CPU or memory limits. False without a cgroup, as in a VM. */
   public boolean differs(Pod pod, String containerId, ContainerResources resources) throws IOException {
-    return ceilings(pod, containerId).filter(present -> !present.match(resources)).isPresent();
+    return appliedLimits(pod, containerId).filter(present -> !present.match(resources)).isPresent();
   }
 
   /** Returns a container's new resources with only their decreases applied; empty if no limit decreases. */
   public Optional<ContainerResources> decreases(Pod pod, String containerId, ContainerResources resources)
       throws IOException {
-    return ceilings(pod, containerId).flatMap(present -> present.decreases(resources));
+    return appliedLimits(pod, containerId).flatMap(present -> present.decreases(resources));
   }
 
-  private Optional<Ceilings> ceilings(Pod pod, String containerId) throws IOException {
+  private Optional<AppliedLimits> appliedLimits(Pod pod, String containerId) throws IOException {
     var group = containerGroups(pod).get(containerId);
-    return group == null ? Optional.empty() : Optional.of(tree.ceilings(group.substring(1)));
+    return group == null ? Optional.empty() : Optional.of(tree.appliedLimits(group.substring(1)));
   }
 
   /** Returns the limits of one of a pod's containers on this machine. */
@@ -146,7 +148,7 @@ public final class PodCgroups {
 
   /** Whether {@link OomKills} is needed and usable. With cgroup v1, a group's count excludes its children. */
   private boolean losesOomKills() {
-    return driver == CgroupDriver.SYSTEMD && tree instanceof UnifiedTree;
+    return driver == CgroupDriver.SYSTEMD && tree instanceof CgroupV2Tree;
   }
 
   /**
@@ -170,14 +172,14 @@ public final class PodCgroups {
 
   /** Removes a pod's group; its processes must have exited. Does nothing if the group does not exist. */
   public void remove(String podUid) throws IOException {
-    for (var quality : QosClass.values()) {
-      writer.remove(driver.path(quality, podUid));
+    for (var qosClass : QosClass.values()) {
+      writer.remove(driver.path(qosClass, podUid));
     }
     oomKills.forget(podUid);
     lock.lock();
     try {
       if (burstableMillis.remove(podUid) != null) {
-        shareBurstable();
+        updateBurstableShares();
       }
     } finally {
       lock.unlock();
@@ -187,8 +189,8 @@ public final class PodCgroups {
   /** Returns the UIDs of all pods that have a cgroup, even one that the agent did not create. */
   public Set<String> podUids() throws IOException {
     var uids = new HashSet<String>();
-    for (var quality : QosClass.values()) {
-      tree.children(driver.path(quality)).forEach(name -> driver.podUid(quality, name).ifPresent(uids::add));
+    for (var qosClass : QosClass.values()) {
+      tree.children(driver.path(qosClass)).forEach(name -> driver.podUid(qosClass, name).ifPresent(uids::add));
     }
     return uids;
   }
@@ -238,12 +240,12 @@ public final class PodCgroups {
   }
 
   /** Returns the disk I/O of one of the {@link #containerGroups}. */
-  public Transfers transfers(String group) throws IOException {
-    return tree.transfers(group.substring(1));
+  public IoStats ioStats(String group) throws IOException {
+    return tree.ioStats(group.substring(1));
   }
 
   /** Returns a PID in the pod's network namespace; empty if no container runs. */
-  public Optional<Long> process(Pod pod) throws IOException {
+  public Optional<Long> anyPid(Pod pod) throws IOException {
     for (var group : containerGroups(pod).values()) {
       var processes = tree.processes(group.substring(1));
       if (!processes.isEmpty()) {
@@ -288,8 +290,8 @@ public final class PodCgroups {
   }
 
   /** Sets the CPU shares of the Burstable cgroup to the sum of its pods' requests. */
-  private void shareBurstable() throws IOException {
+  private void updateBurstableShares() throws IOException {
     long millis = burstableMillis.values().stream().mapToLong(Long::longValue).sum();
-    writer.prepare(driver.path(QosClass.BURSTABLE), GroupLimits.ofShares(CpuShare.shares(millis)));
+    writer.prepare(driver.path(QosClass.BURSTABLE), GroupLimits.ofShares(CpuUnits.shares(millis)));
   }
 }

@@ -10,14 +10,14 @@ final class PodLimits {
   private PodLimits() {}
 
   /** @param pidsMax the process limit of every pod, or {@link GroupLimits#NONE} */
-  static GroupLimits of(Pod pod, QosClass quality, long pidsMax, HugePages hugePages) {
+  static GroupLimits of(Pod pod, QosClass qosClass, long pidsMax, HugePages hugePages) {
     var spec = pod.spec();
     var pages = hugePages.limits(PodAmounts.requests(spec));
-    if (quality == QosClass.BEST_EFFORT) {
-      return new GroupLimits(CpuShare.SHARES_MIN, GroupLimits.NONE, GroupLimits.NONE, pidsMax, pages);
+    if (qosClass == QosClass.BEST_EFFORT) {
+      return new GroupLimits(CpuUnits.SHARES_MIN, GroupLimits.NONE, GroupLimits.NONE, pidsMax, pages);
     }
-    return new GroupLimits(CpuShare.shares(cpuMillis(pod)),
-        PodAmounts.cgroupLimit(spec, "cpu").map(cpu -> CpuShare.quota(cpu.milliValue())).orElse(GroupLimits.NONE),
+    return new GroupLimits(CpuUnits.shares(cpuMillis(pod)),
+        PodAmounts.cgroupLimit(spec, "cpu").map(cpu -> CpuUnits.quota(cpu.milliValue())).orElse(GroupLimits.NONE),
         PodAmounts.cgroupLimit(spec, "memory").map(Quantity::value).orElse(GroupLimits.NONE), pidsMax, pages);
   }
 

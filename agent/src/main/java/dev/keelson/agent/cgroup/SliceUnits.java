@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param run systemd's runtime directory
  */
 record SliceUnits(Path run, Systemctl systemctl) {
-  static final SliceUnits HERE = new SliceUnits(Path.of("/run/systemd"), SliceUnits::execute);
+  static final SliceUnits SYSTEM = new SliceUnits(Path.of("/run/systemd"), SliceUnits::execute);
 
   private static final String DROP_IN = "50-keelson.conf";
   private static final String TOP = CgroupDriver.SYSTEMD.top();
@@ -34,7 +34,7 @@ record SliceUnits(Path run, Systemctl systemctl) {
   private static final int SCOPE_OOM_POLICY_SINCE = 252;
   /** systemd does not respond while it re-executes itself, as during a package upgrade. */
   private static final int ATTEMPTS = 4;
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   interface Systemctl {
     String run(List<String> arguments) throws IOException;
@@ -44,9 +44,9 @@ record SliceUnits(Path run, Systemctl systemctl) {
     var command = Stream.concat(Stream.of("systemctl"), arguments.stream()).toArray(String[]::new);
     var failures = new AtomicInteger();
     try {
-      return Wait.forever().every(PAUSE).retrying(
+      return Wait.forever().every(RETRY_DELAY).retrying(
           failed -> failed instanceof ToolFailure && failures.incrementAndGet() < ATTEMPTS,
-          () -> Tools.HERE.run(command));
+          () -> Tools.HOST.run(command));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while running " + String.join(" ", command));
@@ -82,28 +82,28 @@ record SliceUnits(Path run, Systemctl systemctl) {
 
   /** An unchanged file is left alone, or systemd would ask for a reload. */
   private void write(String units, String text) throws IOException {
-    var directory = Files.createDirectories(shared(units));
+    var directory = Files.createDirectories(dropInDirectory(units));
     if (!ControlFiles.text(directory, DROP_IN).equals(text.strip())) {
       ControlFiles.write(directory, DROP_IN, text);
     }
   }
 
-  private Path shared(String units) {
+  private Path dropInDirectory(String units) {
     return run.resolve("system").resolve(units + ".d");
   }
 
   /** Returns where {@code systemctl set-property --runtime} stores a unit's properties. */
-  private Path properties(String unit) {
+  private Path propertiesDirectory(String unit) {
     return run.resolve("system.control").resolve(unit + ".d");
   }
 
   /** Whether the agent's drop-ins exist. Without them, a {@code kubepods.slice} belongs to a kubelet. */
   boolean isInstalled() {
-    return Files.exists(shared(TOP).resolve(DROP_IN));
+    return Files.exists(dropInDirectory(TOP).resolve(DROP_IN));
   }
 
   boolean hasProperties(String unit) {
-    return Files.exists(properties(unit));
+    return Files.exists(propertiesDirectory(unit));
   }
 
   void start(String unit) throws IOException {
@@ -120,7 +120,7 @@ record SliceUnits(Path run, Systemctl systemctl) {
   /** Stops a unit with all units in it, and deletes its properties. {@code systemctl revert} would reload systemd. */
   void stop(String unit) throws IOException {
     systemctl.run(List.of("stop", unit));
-    Removal.tree(properties(unit));
+    Removal.deleteTree(propertiesDirectory(unit));
   }
 
   /** Stops all slices, and deletes all their files. */
@@ -128,14 +128,14 @@ record SliceUnits(Path run, Systemctl systemctl) {
     stop(TOP);
     for (var directory : ControlFiles.groups(run.resolve("system.control"))) {
       if (directory.getFileName().toString().matches("kubepods-.*\\.slice\\.d")) {
-        Removal.tree(directory);
+        Removal.deleteTree(directory);
       }
     }
     // The file that isInstalled looks for goes last, so that an interrupted removal can be repeated.
     for (var units : Stream.concat(SLICES.stream(), Stream.of(SCOPES)).toList().reversed()) {
-      Files.deleteIfExists(shared(units).resolve(DROP_IN));
+      Files.deleteIfExists(dropInDirectory(units).resolve(DROP_IN));
       try {
-        Files.deleteIfExists(shared(units));
+        Files.deleteIfExists(dropInDirectory(units));
       } catch (DirectoryNotEmptyException _) {
         // The operator has drop-ins there too.
       }

@@ -9,10 +9,10 @@ import java.util.List;
  * lost at the next {@code systemctl daemon-reload}.
  */
 record Slices(GroupTree tree, SliceUnits units) implements GroupWriter {
-  private static final long MICROS_PER_PERCENT = CpuShare.PERIOD / 100;
+  private static final long MICROS_PER_PERCENT = CpuUnits.PERIOD / 100;
 
   static Slices open(GroupTree tree, SliceUnits units) throws IOException {
-    units.install(tree instanceof UnifiedTree);
+    units.install(tree instanceof CgroupV2Tree);
     return new Slices(tree, units);
   }
 
@@ -33,8 +33,8 @@ record Slices(GroupTree tree, SliceUnits units) implements GroupWriter {
   private List<String> properties(GroupLimits limits) {
     var properties = new ArrayList<>(List.of("MemoryAccounting=yes", "TasksAccounting=yes",
         "MemoryMax=" + amount(limits.memoryBytes()), "TasksMax=" + amount(limits.pidsMax())));
-    properties.addAll(tree instanceof UnifiedTree
-        ? List.of("CPUWeight=" + CpuShare.weight(limits.cpuShares()), "MemorySwapMax=0")
+    properties.addAll(tree instanceof CgroupV2Tree
+        ? List.of("CPUWeight=" + CpuUnits.weight(limits.cpuShares()), "MemorySwapMax=0")
         : List.of("CPUShares=" + limits.cpuShares(), "CPUAccounting=yes"));
     if (limits.cpuQuota() != GroupLimits.NONE) {
       // systemd stores whole percents. runc rounds up too, and version 1 refuses a child's quota above its parent's.

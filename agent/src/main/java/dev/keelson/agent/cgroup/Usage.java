@@ -10,7 +10,7 @@ import java.util.Map;
  * @param stalls pressure stall information for cpu, memory and io; only cgroup v2 has them
  */
 public record Usage(
-    long cpuNanos, Memory memory, Throttling throttling, long pids, long oomKills, Map<String, Stalls> stalls) {
+    long cpuNanos, Memory memory, Throttling throttling, long pids, long oomKills, Map<String, PressureStalls> stalls) {
   public Usage {
     stalls = Map.copyOf(stalls);
   }

@@ -42,7 +42,7 @@ public final class CsiDrivers implements PluginHandler, AutoCloseable {
   private final ApiClient client;
   private final InstantSource clock;
   private final NodeReporter reporter;
-  private final Consumer<String> arrived;
+  private final Consumer<String> onRegistered;
   private final Timer durations = new Timer("csi_operations_seconds", "Duration of calls to CSI drivers.", BUCKETS,
       "driver_name", "method_name", "grpc_status_code", "migrated");
 
@@ -51,9 +51,9 @@ public final class CsiDrivers implements PluginHandler, AutoCloseable {
 
   private final class Instance {
     final Plugin plugin;
-    final Worker follower = Workers.SYSTEM.named("CSI driver").build(this::followLimit);
+    final Worker limitPoller = Workers.SYSTEM.named("CSI driver").build(this::pollLimit);
     volatile DriverInfo info;
-    /** Only the worker {@link #follower} uses this field. */
+    /** Only the worker {@link #limitPoller} uses this field. */
     private Optional<Duration> period = Optional.empty();
 
     Instance(Plugin plugin, DriverInfo info) {
@@ -62,7 +62,7 @@ public final class CsiDrivers implements PluginHandler, AutoCloseable {
     }
 
     /** Queries the driver's attach limit as often as its CSIDriver asks for. */
-    private Next followLimit() {
+    private Next pollLimit() {
       if (period.isPresent()) {
         updateLimit(plugin.name());
       }
@@ -71,11 +71,11 @@ public final class CsiDrivers implements PluginHandler, AutoCloseable {
     }
   }
 
-  /** @param arrived called with the name of each driver that registers */
-  public CsiDrivers(ApiClient client, String node, InstantSource clock, Consumer<String> arrived) {
+  /** @param onRegistered called with the name of each driver that registers */
+  public CsiDrivers(ApiClient client, String node, InstantSource clock, Consumer<String> onRegistered) {
     this.client = client;
     this.clock = clock;
-    this.arrived = arrived;
+    this.onRegistered = onRegistered;
     this.reporter = new NodeReporter(client, node, this::newest, clock);
   }
 
@@ -116,8 +116,8 @@ public final class CsiDrivers implements PluginHandler, AutoCloseable {
     if (refusal.isPresent()) {
       deregister(plugin);
     } else {
-      instance.follower.start();
-      arrived.accept(plugin.name());
+      instance.limitPoller.start();
+      onRegistered.accept(plugin.name());
     }
     return refusal;
   }
@@ -128,9 +128,9 @@ public final class CsiDrivers implements PluginHandler, AutoCloseable {
   public void deregister(Plugin plugin) {
     instances.stream().filter(instance -> instance.plugin == plugin).findFirst().ifPresent(instance -> {
       instances.remove(instance);
-      instance.follower.cancel();
+      instance.limitPoller.cancel();
     });
-    reporter.removed();
+    reporter.driverRemoved();
   }
 
   private DriverInfo query(Plugin plugin) throws CsiFailure {
@@ -199,6 +199,6 @@ public final class CsiDrivers implements PluginHandler, AutoCloseable {
   @Override
   public void close() {
     reporter.close();
-    instances.forEach(instance -> instance.follower.cancel());
+    instances.forEach(instance -> instance.limitPoller.cancel());
   }
 }

@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 public final class DriverClient implements AutoCloseable {
   /** The timeout of a call, as in kubelet. */
-  private static final Duration CALL_MAX = Duration.ofMinutes(2);
+  private static final Duration CALL_TIMEOUT = Duration.ofMinutes(2);
   private static final int RESPONSE_BYTES_MAX = 1 << 20;
 
   private final String driver;
@@ -39,7 +39,7 @@ public final class DriverClient implements AutoCloseable {
     this.clock = clock;
   }
 
-  public boolean has(RPC.Type capability) throws CsiFailure {
+  public boolean hasCapability(RPC.Type capability) throws CsiFailure {
     if (capabilities.isEmpty()) {
       var response = call(NodeGrpc.getNodeGetCapabilitiesMethod(), NodeGetCapabilitiesRequest.getDefaultInstance());
       capabilities = Optional.of(response.getCapabilitiesList().stream().map(each -> each.getRpc().getType()).toList());
@@ -51,7 +51,7 @@ public final class DriverClient implements AutoCloseable {
     var began = clock.instant();
     var result = "OK";
     try {
-      return channel.call(method, request, CALL_MAX);
+      return channel.call(method, request, CALL_TIMEOUT);
     } catch (StatusRuntimeException failed) {
       var status = failed.getStatus();
       result = GoRpcError.name(status.getCode().name());

@@ -39,10 +39,10 @@ final class DriverRecords {
     this.client = client;
     this.key = ObjectKey.of(name);
     this.node = client.get(Node.TYPE, key);
-    this.csiNode = ownCsiNode(client, node);
+    this.csiNode = ensureCsiNode(client, node);
   }
 
-  private static CSINode ownCsiNode(ApiClient client, Node node) {
+  private static CSINode ensureCsiNode(ApiClient client, Node node) {
     var key = ObjectKey.of(node);
     var plugins = String.join(",", AzureVolumes.PLUGINS);
     var found = client.find(CSINode.TYPE, key).orElse(null);
@@ -54,7 +54,7 @@ final class DriverRecords {
       return client.update(CSINode.TYPE, found);
     }
     if (found != null) { // It belongs to an earlier Node of this name and may be garbage-collected at any time.
-      client.deleteIfThere(CSINode.TYPE, key, Deletion.usual().ifUid(found.uid()));
+      client.deleteIfExists(CSINode.TYPE, key, Deletion.defaults().ifUid(found.uid()));
     }
     var fresh = CSINode.empty();
     fresh.editMetadata().setName(key.name()).editOwnerReferences()
@@ -65,7 +65,7 @@ final class DriverRecords {
   }
 
   /** Returns the Node's fields that these records depend on. A change requires writing the records again. */
-  static List<String> basis(Node node) {
+  static List<String> watchedFields(Node node) {
     return List.of(node.uid(), node.annotation(NODE_IDS));
   }
 

@@ -71,7 +71,7 @@ final class NodeReporter implements AutoCloseable {
   /** Schedules a write if the Node differs from what was reported, as after it was recreated or restored. */
   void nodeChanged(Optional<Node> before, Optional<Node> after) {
     after.filter(object -> object.name().equals(node)).ifPresent(own -> {
-      if (!before.map(DriverRecords::basis).equals(Optional.of(DriverRecords.basis(own)))) {
+      if (!before.map(DriverRecords::watchedFields).equals(Optional.of(DriverRecords.watchedFields(own)))) {
         due.add(Subject.DRIVERS);
       }
       if (!inUse.areListedIn(own)) {
@@ -90,7 +90,7 @@ final class NodeReporter implements AutoCloseable {
     }
   }
 
-  void removed() {
+  void driverRemoved() {
     due.addAfter(Subject.DRIVERS, REMOVAL_DELAY);
   }
 
@@ -120,7 +120,7 @@ final class NodeReporter implements AutoCloseable {
         case VOLUMES -> inUse.write();
       }
       due.forget(subject);
-    } catch (Unreachable away) {
+    } catch (Unreachable unreachable) {
       due.addAfterFailure(subject); // The node's heartbeat logs it.
     } catch (RuntimeException failed) {
       LOG.warn("Failed to update {}; will retry: {}",

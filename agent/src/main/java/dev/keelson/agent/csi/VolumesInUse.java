@@ -14,16 +14,16 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class VolumesInUse {
   private final ApiClient client;
   private final String node;
-  private final Runnable writeSoon;
+  private final Runnable scheduleWrite;
   private final Set<String> names = ConcurrentHashMap.newKeySet();
 
   /** The volumes that the Node certainly lists. Guarded by this, which is held during a request. */
   private final Set<String> written = new HashSet<>();
 
-  VolumesInUse(ApiClient client, String node, Runnable writeSoon) {
+  VolumesInUse(ApiClient client, String node, Runnable scheduleWrite) {
     this.client = client;
     this.node = node;
-    this.writeSoon = writeSoon;
+    this.scheduleWrite = scheduleWrite;
   }
 
   /** Adds a volume that an earlier agent has mounted. Does not block. */
@@ -42,7 +42,7 @@ public final class VolumesInUse {
   /** Does not block. */
   public void remove(String name) {
     if (names.remove(name)) {
-      writeSoon.run();
+      scheduleWrite.run();
     }
   }
 

@@ -17,7 +17,7 @@ import java.util.List;
  * @param directories in ascending order of precedence
  */
 public record CdiSpecs(List<Path> directories) {
-  public static final CdiSpecs HERE = new CdiSpecs(List.of(Path.of("/etc/cdi"), Path.of("/var/run/cdi")));
+  public static final CdiSpecs DEFAULT = new CdiSpecs(List.of(Path.of("/etc/cdi"), Path.of("/var/run/cdi")));
 
   /**
    * Returns the {@code containerEdits} of the devices, each preceded by the edits common to its spec file.

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public record CheckpointFiles<T>(Path directory, Class<T> type) {
   private static final Logger LOG = LoggerFactory.getLogger(CheckpointFiles.class);
   private static final String SUFFIX = ".json";
-  private static final String DRAFT = ".new";
+  private static final String TEMP_SUFFIX = ".new";
 
   /** A lazy holder: a node without records never loads it. */
   private static final class Format {
@@ -57,11 +57,12 @@ public record CheckpointFiles<T>(Path directory, Class<T> type) {
 
   public void write(String key, T value) throws IOException {
     Files.createDirectories(directory);
-    AtomicFile.at(directory.resolve(key + SUFFIX)).withDraft(key + DRAFT).write(Format.JSON.writeValueAsBytes(value));
+    AtomicFile.at(directory.resolve(key + SUFFIX)).withTempName(key + TEMP_SUFFIX)
+        .write(Format.JSON.writeValueAsBytes(value));
   }
 
   public void delete(String key) throws IOException {
-    Files.deleteIfExists(directory.resolve(key + DRAFT));
+    Files.deleteIfExists(directory.resolve(key + TEMP_SUFFIX));
     Files.deleteIfExists(directory.resolve(key + SUFFIX));
   }
 }

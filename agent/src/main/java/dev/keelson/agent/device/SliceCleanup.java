@@ -45,12 +45,12 @@ final class SliceCleanup implements AutoCloseable {
     this.isRegistered = isRegistered;
   }
 
-  void all() {
-    of(ALL);
+  void scheduleAll() {
+    schedule(ALL);
   }
 
   /** Starts the driver's grace period, or starts it again. */
-  synchronized void of(String driver) {
+  synchronized void schedule(String driver) {
     if (!closed) {
       pending.values().removeIf(Worker::hasEnded);
       var earlier = pending.put(driver, Workers.SYSTEM.named("slice cleanup").firstAfter(grace).backoff(RETRY)
@@ -67,12 +67,12 @@ final class SliceCleanup implements AutoCloseable {
   /** Returns false if it has to be tried again. */
   private boolean delete(String wanted) {
     try {
-      var here = Selection.ofFields("spec.nodeName=" + node);
-      for (var slice : client.list(ResourceSlice.TYPE, here)) {
+      var onThisNode = Selection.ofFields("spec.nodeName=" + node);
+      for (var slice : client.list(ResourceSlice.TYPE, onThisNode)) {
         var driver = slice.spec().driver();
         if ((wanted.equals(ALL) ? !isInGrace(driver) : wanted.equals(driver)) && !isRegistered.test(driver)) {
           LOG.info("Deleting ResourceSlice {}, because its driver {} is not registered", slice.name(), driver);
-          client.deleteIfThere(ResourceSlice.TYPE, ObjectKey.of(slice), Deletion.usual().ifUid(slice.uid()));
+          client.deleteIfExists(ResourceSlice.TYPE, ObjectKey.of(slice), Deletion.defaults().ifUid(slice.uid()));
         }
       }
       return true;

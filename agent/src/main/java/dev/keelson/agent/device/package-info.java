@@ -2,7 +2,7 @@
  * The node's part of dynamic resource allocation (DRA): calls drivers to prepare the claims of pods, and finds the CDI
  * devices of each container.
  *
- * <p>Start at {@link dev.keelson.agent.device.Devices} and {@link dev.keelson.agent.device.Drivers}. Both are
+ * <p>Start at {@link dev.keelson.agent.device.DraClaims} and {@link dev.keelson.agent.device.DraDrivers}. Both are
  * thread-safe and run on the caller's thread, except for background cleanups; the record of a claim changes only under
  * that claim's lock.
  *

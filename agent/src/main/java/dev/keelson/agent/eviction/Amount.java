@@ -9,13 +9,13 @@ import java.util.Optional;
 public record Amount(Quantity quantity, BigDecimal percent) {
   static final Amount ZERO = new Amount(Quantity.ZERO, BigDecimal.ZERO);
 
-  private static final BigDecimal ALL = BigDecimal.valueOf(100);
+  private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
 
   /** Parses {@code 100Mi} or {@code 7.5%}; empty if the text is neither, or negative. */
   static Optional<Amount> parse(String text) {
     if (text.matches("(\\d+\\.?\\d*|\\.\\d+)%")) {
       return Optional.of(new BigDecimal(text.substring(0, text.length() - 1)))
-          .filter(percent -> percent.compareTo(ALL) <= 0).map(percent -> new Amount(Quantity.ZERO, percent));
+          .filter(percent -> percent.compareTo(HUNDRED) <= 0).map(percent -> new Amount(Quantity.ZERO, percent));
     }
     try {
       return Optional.of(Quantity.parse(text)).filter(quantity -> quantity.compareTo(Quantity.ZERO) >= 0)
@@ -25,11 +25,11 @@ public record Amount(Quantity quantity, BigDecimal percent) {
     }
   }
 
-  boolean isAll() {
-    return percent.compareTo(ALL) == 0;
+  boolean isHundredPercent() {
+    return percent.compareTo(HUNDRED) == 0;
   }
 
-  Quantity of(long capacity) {
+  Quantity resolve(long capacity) {
     long share = BigDecimal.valueOf(capacity).multiply(percent).movePointLeft(2).longValue();
     return percent.signum() > 0 ? new Quantity(BigDecimal.valueOf(share), Quantity.Form.BINARY) : quantity;
   }

@@ -15,9 +15,9 @@ import picocli.CommandLine.Option;
 
 /** kubelet's flags for eviction. */
 public final class EvictionFlags {
-  @Option(names = "--eviction-hard", paramLabel = "SIGNAL<AMOUNT,...", defaultValue = Threshold.USUAL,
+  @Option(names = "--eviction-hard", paramLabel = "SIGNAL<AMOUNT,...", defaultValue = Threshold.DEFAULT_HARD,
       description = "Thresholds of free resources below which pods are evicted at once (default: ${DEFAULT-VALUE}).")
-  private String hard = Threshold.USUAL;
+  private String hard = Threshold.DEFAULT_HARD;
 
   @Option(names = "--eviction-soft", paramLabel = "SIGNAL<AMOUNT,...",
       description = "Thresholds below which pods are evicted after a grace period, for example memory.available<1.5Gi.")
@@ -43,7 +43,7 @@ public final class EvictionFlags {
 
   /** Parses the flags. Throws a {@link UserError} whose message begins with the invalid flag. */
   public EvictionPolicy policy() {
-    var graces = bySignal("--eviction-soft-grace-period", softGrace, EvictionFlags::time,
+    var graces = bySignal("--eviction-soft-grace-period", softGrace, EvictionFlags::parseDuration,
         "a duration such as 1m30s");
     var softThresholds = thresholds("--eviction-soft", soft);
     for (var threshold : softThresholds) {
@@ -53,15 +53,15 @@ public final class EvictionFlags {
             + " --eviction-soft-grace-period=" + signal + "=1m30s");
       }
     }
-    var period = time(transition).orElseThrow(() -> new UserError(
+    var period = parseDuration(transition).orElseThrow(() -> new UserError(
         "--eviction-pressure-transition-period: " + GoQuote.quote(transition) + " is not a duration such as 5m"));
     return new EvictionPolicy(thresholds("--eviction-hard", hard), softThresholds, graces,
         bySignal("--eviction-minimum-reclaim", reclaim, Amount::parse, "an amount such as 500Mi or 5%"), podGraceMax,
         period);
   }
 
-  private static Optional<Duration> time(String text) {
-    return GoDuration.find(text).filter(time -> !time.isNegative());
+  private static Optional<Duration> parseDuration(String text) {
+    return GoDuration.tryParse(text).filter(time -> !time.isNegative());
   }
 
   private static List<Threshold> thresholds(String flag, String text) {

@@ -11,9 +11,9 @@ final class EvictionText {
   private EvictionText() {}
 
   static String shortage(Threshold threshold, Capacity resourceCapacity, Victim victim) {
-    var name = Victim.name(threshold.resource());
+    var name = Victim.resourceName(threshold.resource());
     var text = new StringBuilder("The node was low on resource: ").append(name).append(". Threshold quantity: ")
-        .append(threshold.least(resourceCapacity.capacity()).text()).append(", available: ")
+        .append(threshold.minimumFree(resourceCapacity.capacity()).text()).append(", available: ")
         .append(amount(threshold.resource(), resourceCapacity.available())).append(". ");
     PodAmounts.requestsOf(victim.pod().spec()).find(name)
         .filter(requested -> victim.consumption().total() > requested.value())

@@ -1,6 +1,6 @@
 package dev.keelson.agent.eviction;
 
-import dev.keelson.agent.eviction.PodEviction.Eviction;
+import dev.keelson.agent.eviction.EvictionDecider.Eviction;
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Worker;
@@ -27,11 +27,11 @@ public final class Evictor implements AutoCloseable {
 
   private static final String REASON = "Evicted";
 
-  private final PodEviction podEviction;
+  private final EvictionDecider podEviction;
   private final PodStopper stopper;
   private final Consumer<Set<Pressure>> onPressureChange;
   private final InstantSource clock;
-  private final Worker worker = Workers.SYSTEM.named("evictor").retryAfter(PERIOD).build(this::look);
+  private final Worker worker = Workers.SYSTEM.named("evictor").retryAfter(PERIOD).build(this::check);
   private Set<Pressure> pressures = Set.of();
 
   /** Stops pods. Called by the evictor's thread; must not block. */
@@ -40,7 +40,7 @@ public final class Evictor implements AutoCloseable {
     void evict(String podUid, String reason, String message, Duration graceMax);
   }
 
-  private Evictor(PodEviction podEviction, PodStopper stopper, Consumer<Set<Pressure>> onPressureChange,
+  private Evictor(EvictionDecider podEviction, PodStopper stopper, Consumer<Set<Pressure>> onPressureChange,
       InstantSource clock) {
     this.podEviction = podEviction;
     this.stopper = stopper;
@@ -51,19 +51,19 @@ public final class Evictor implements AutoCloseable {
   /**
    * Starts the evictor's thread.
    *
-   * @param reclaiming is called with the name of a resource before each attempt to free some of it
+   * @param onReclaim is called with the name of a resource before each attempt to free some of it
    * @param onPressureChange is called with the resources that are, or were recently, short whenever they change
    */
   public static Evictor start(LocalNodeView node, EvictionPolicy policy, PodStopper stopper,
-      Consumer<String> reclaiming, Consumer<Set<Pressure>> onPressureChange, InstantSource clock) {
-    var evictor = new Evictor(new PodEviction(node, policy, reclaiming), stopper, onPressureChange, clock);
+      Consumer<String> onReclaim, Consumer<Set<Pressure>> onPressureChange, InstantSource clock) {
+    var evictor = new Evictor(new EvictionDecider(node, policy, onReclaim), stopper, onPressureChange, clock);
     evictor.worker.start();
     return evictor;
   }
 
-  private Next look() {
+  private Next check() {
     try {
-      podEviction.look(clock.instant()).forEach(this::evict);
+      podEviction.check(clock.instant()).forEach(this::evict);
     } catch (IOException | RuntimeException | Error failed) { // the worker has to survive for the next round
       LOG.warn("Failed to check the node's resources: {}", failed.toString());
     }

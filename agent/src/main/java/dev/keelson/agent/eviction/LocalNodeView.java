@@ -5,8 +5,8 @@ import dev.keelson.agent.cgroup.Usage;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.node.machine.Capacity;
-import dev.keelson.agent.node.machine.Gauge;
 import dev.keelson.agent.node.machine.Resource;
+import dev.keelson.agent.node.machine.ResourceMeter;
 import dev.keelson.agent.runtime.gc.GarbageCollector;
 import dev.keelson.agent.stats.DiskUsage;
 import dev.keelson.agent.stats.PodDiskUsage;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param running the node's pods that have not terminated, with their status
  */
-public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUsage disk, GarbageCollector garbageCollector,
+public record LocalNodeView(ResourceMeter gauge, PodCgroups cgroups, DiskUsage disk, GarbageCollector garbageCollector,
     Supplier<Collection<Pod>> running) implements NodeView {
   private static final Logger LOG = LoggerFactory.getLogger(LocalNodeView.class);
 
@@ -55,16 +55,16 @@ public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUsage disk, Gar
   }
 
   @Override
-  public List<Victim> victims(Resource resource) {
+  public List<Victim> candidates(Resource resource) {
     return switch (resource) {
-      case MEMORY -> usedBy(usage -> usage.memory().workingSetBytes());
-      case PROCESSES -> usedBy(Usage::pids);
-      case DISK, IMAGE_DISK -> writtenBy(Footprint::bytes);
-      case FILES, IMAGE_FILES -> writtenBy(Footprint::files);
+      case MEMORY -> byCgroupUsage(usage -> usage.memory().workingSetBytes());
+      case PROCESSES -> byCgroupUsage(Usage::pids);
+      case DISK, IMAGE_DISK -> byDiskUsage(Footprint::bytes);
+      case FILES, IMAGE_FILES -> byDiskUsage(Footprint::files);
     };
   }
 
-  private List<Victim> usedBy(ToLongFunction<Usage> amount) {
+  private List<Victim> byCgroupUsage(ToLongFunction<Usage> amount) {
     var victims = new ArrayList<Victim>();
     for (var pod : pods()) {
       try {
@@ -95,9 +95,9 @@ public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUsage disk, Gar
     return id.substring(id.lastIndexOf('/') + 1);
   }
 
-  private List<Victim> writtenBy(ToLongFunction<Footprint> amount) {
+  private List<Victim> byDiskUsage(ToLongFunction<Footprint> amount) {
     var pods = List.copyOf(pods());
-    var written = written(pods);
+    var written = diskUsage(pods);
     return IntStream.range(0, pods.size())
         .mapToObj(i -> new Victim(pods.get(i), consumption(written.get(i), amount))).toList();
   }
@@ -114,12 +114,12 @@ public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUsage disk, Gar
   }
 
   @Override
-  public List<PodDiskUsage> written(List<Pod> pods) {
-    return disk.verified(pods, cgroups, new NativeLinux());
+  public List<PodDiskUsage> diskUsage(List<Pod> pods) {
+    return disk.verifiedUsage(pods, cgroups, new NativeLinux());
   }
 
   @Override
   public Optional<String> volumeExcess(Pod pod) throws IOException {
-    return disk.excess(pod);
+    return disk.sizeLimitViolation(pod);
   }
 }

@@ -18,13 +18,13 @@ interface NodeView {
   Collection<Pod> pods();
 
   /** Returns the usage of each pod. Expensive: called only when a pod must be evicted. */
-  List<Victim> victims(Resource resource);
+  List<Victim> candidates(Resource resource);
 
   /** Frees disk space without stopping any pod. */
   void reclaimDisk();
 
   /** Returns the disk usage of each pod, in the same order. */
-  List<PodDiskUsage> written(List<Pod> pods);
+  List<PodDiskUsage> diskUsage(List<Pod> pods);
 
   /** Returns the eviction message if a volume of the pod exceeds its size limit. */
   Optional<String> volumeExcess(Pod pod) throws IOException;

@@ -18,8 +18,8 @@ import java.util.Set;
 final class PressureTracker {
   private final Duration transition;
   private final List<Threshold> thresholds;
-  private final Map<Threshold, Instant> since = new HashMap<>();
-  private final Map<Pressure, Instant> last = new EnumMap<>(Pressure.class);
+  private final Map<Threshold, Instant> crossedSince = new HashMap<>();
+  private final Map<Pressure, Instant> lastSeen = new EnumMap<>(Pressure.class);
   private final Set<Pressure> current = EnumSet.noneOf(Pressure.class);
   private List<Threshold> due = List.of();
 
@@ -30,7 +30,7 @@ final class PressureTracker {
   }
 
   /** Records the current capacities, and returns the thresholds that have been crossed beyond their grace period. */
-  List<Threshold> note(Map<Resource, Capacity> capacities, Instant now) {
+  List<Threshold> update(Map<Resource, Capacity> capacities, Instant now) {
     var wasDue = due;
     due = new ArrayList<>();
     current.clear();
@@ -38,12 +38,12 @@ final class PressureTracker {
       var resourceCapacity = capacities.get(threshold.resource());
       if (resourceCapacity == null || !(threshold.isMet(resourceCapacity)
           || (wasDue.contains(threshold) && threshold.isUnresolved(resourceCapacity)))) {
-        since.remove(threshold);
+        crossedSince.remove(threshold);
         continue;
       }
       current.add(pressure(threshold.resource()));
-      last.put(pressure(threshold.resource()), now);
-      if (!now.isBefore(since.computeIfAbsent(threshold, _ -> now).plus(threshold.grace()))) {
+      lastSeen.put(pressure(threshold.resource()), now);
+      if (!now.isBefore(crossedSince.computeIfAbsent(threshold, _ -> now).plus(threshold.grace()))) {
         due.add(threshold);
       }
     }
@@ -52,7 +52,7 @@ final class PressureTracker {
 
   Set<Pressure> pressures(Instant now) {
     var pressures = EnumSet.copyOf(current);
-    last.forEach((pressure, seen) -> {
+    lastSeen.forEach((pressure, seen) -> {
       if (now.isBefore(seen.plus(transition))) {
         pressures.add(pressure);
       }

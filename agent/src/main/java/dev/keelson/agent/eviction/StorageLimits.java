@@ -34,7 +34,7 @@ final class StorageLimits {
       return Optional.of(
           "Pod ephemeral local storage usage exceeds the total limit of containers " + limit.text() + ". ");
     }
-    return container(pod, diskUsage.containers());
+    return containerExcess(pod, diskUsage.containers());
   }
 
   /** Whether the pod as a whole is over its limit. */
@@ -43,7 +43,7 @@ final class StorageLimits {
     return limit > 0 && diskUsage.total().bytes() > limit;
   }
 
-  private static Optional<String> container(Pod pod, Map<String, Footprint> containers) {
+  private static Optional<String> containerExcess(Pod pod, Map<String, Footprint> containers) {
     for (var container : pod.spec().containers()) {
       var name = container.name();
       var limit = PodAmounts.limitsOf(container).get(STORAGE);

@@ -22,7 +22,7 @@ public record Threshold(Resource resource, Amount minimum, Duration grace, Amoun
       "imagefs.inodesFree", Resource.IMAGE_FILES, "pid.available", Resource.PROCESSES);
 
   /** Kubelet's default evictionHard, plus a reserve of PIDs: without it, no process could be started for repairs. */
-  public static final String USUAL = "memory.available<100Mi,nodefs.available<10%,nodefs.inodesFree<5%,"
+  public static final String DEFAULT_HARD = "memory.available<100Mi,nodefs.available<10%,nodefs.inodesFree<5%,"
       + "imagefs.available<15%,imagefs.inodesFree<5%,pid.available<5%";
 
   /**
@@ -32,20 +32,20 @@ public record Threshold(Resource resource, Amount minimum, Duration grace, Amoun
    */
   public static List<Threshold> parse(String text) {
     // As with kubelet, 100% turns a threshold off.
-    return Stream.of(text.split(",", -1)).map(String::strip).filter(part -> !part.isEmpty()).map(Threshold::one)
-        .filter(threshold -> !threshold.minimum().isAll()).toList();
+    return Stream.of(text.split(",", -1)).map(String::strip).filter(part -> !part.isEmpty()).map(Threshold::parseOne)
+        .filter(threshold -> !threshold.minimum().isHundredPercent()).toList();
   }
 
-  private static Threshold one(String part) {
+  private static Threshold parseOne(String part) {
     int middle = part.indexOf('<');
     var resource = SIGNALS.get(part.substring(0, Math.max(0, middle)).strip());
     if (resource == null) {
       throw new IllegalArgumentException("\"" + part + "\" is not a valid threshold: use SIGNAL<AMOUNT, for example"
           + " memory.available<100Mi; the signals are " + String.join(", ", new TreeSet<>(SIGNALS.keySet())));
     }
-    var least = part.substring(middle + 1).strip();
-    var minimum = Amount.parse(least).orElseThrow(() -> new IllegalArgumentException(
-        "\"" + part + "\" is not a valid threshold: \"" + least + "\" is not an amount such as 100Mi or 10%"));
+    var amountText = part.substring(middle + 1).strip();
+    var minimum = Amount.parse(amountText).orElseThrow(() -> new IllegalArgumentException(
+        "\"" + part + "\" is not a valid threshold: \"" + amountText + "\" is not an amount such as 100Mi or 10%"));
     return new Threshold(resource, minimum, Duration.ZERO, Amount.ZERO);
   }
 
@@ -60,24 +60,25 @@ public record Threshold(Resource resource, Amount minimum, Duration grace, Amoun
   }
 
   /** Returns how much of a resource must stay free; zero if it has no threshold. */
-  public static Quantity least(List<Threshold> thresholds, Resource resource, long capacity) {
+  public static Quantity minimumFree(List<Threshold> thresholds, Resource resource, long capacity) {
     return thresholds.stream().filter(threshold -> threshold.resource() == resource)
-        .map(threshold -> threshold.least(capacity)).max(Comparator.naturalOrder()).orElse(Quantity.ZERO);
+        .map(threshold -> threshold.minimumFree(capacity)).max(Comparator.naturalOrder()).orElse(Quantity.ZERO);
   }
 
   /** Returns the amount that must stay available, given the total capacity. */
-  Quantity least(long capacity) {
-    return minimum.of(capacity);
+  Quantity minimumFree(long capacity) {
+    return minimum.resolve(capacity);
   }
 
   /** A resource without a limit is never short. */
   boolean isMet(Capacity resourceCapacity) {
-    return resourceCapacity.capacity() > 0 && resourceCapacity.available() < least(resourceCapacity.capacity()).value();
+    return resourceCapacity.capacity() > 0 && resourceCapacity.available() < minimumFree(resourceCapacity.capacity())
+        .value();
   }
 
   /** Whether a shortage that has begun still lasts. */
   boolean isUnresolved(Capacity resource) {
     return resource.capacity() > 0
-        && resource.available() < least(resource.capacity()).plus(reclaim.of(resource.capacity())).value();
+        && resource.available() < minimumFree(resource.capacity()).plus(reclaim.resolve(resource.capacity())).value();
   }
 }

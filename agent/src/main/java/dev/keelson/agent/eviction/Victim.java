@@ -11,7 +11,7 @@ import java.util.Optional;
 /** A candidate for eviction, with the criteria for choosing. */
 record Victim(Pod pod, Consumption consumption) {
   /** Chooses the pod to evict: first those above their requests, then by priority, then by the size of the excess. */
-  static Optional<Victim> first(List<Victim> victims, Resource resource) {
+  static Optional<Victim> choose(List<Victim> victims, Resource resource) {
     return victims.stream().filter(victim -> !PodPriority.isCritical(victim.pod())).min(
         Comparator.comparing((Victim victim) -> victim.excess(resource) <= 0)
             .thenComparingInt(victim -> PodPriority.priority(victim.pod()))
@@ -24,11 +24,11 @@ record Victim(Pod pod, Consumption consumption) {
   }
 
   private long requested(Resource resource) {
-    return PodAmounts.requests(pod.spec()).get(name(resource)).value();
+    return PodAmounts.requests(pod.spec()).get(resourceName(resource)).value();
   }
 
   /** Returns the resource's name in pod specs and messages. */
-  static String name(Resource resource) {
+  static String resourceName(Resource resource) {
     return switch (resource) {
       case MEMORY -> "memory";
       case DISK, IMAGE_DISK -> "ephemeral-storage";

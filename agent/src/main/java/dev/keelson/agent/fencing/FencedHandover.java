@@ -35,7 +35,7 @@ public final class FencedHandover {
   private final ApiClient client;
   private final EventRecorder events;
   private final Supplier<Collection<Node>> nodes;
-  /** The volumes by claim. Only {@link #release} reads them from the API, so that {@link #moves} never blocks. */
+  /** The volumes by claim. Only {@link #release} reads them from the API, so that {@link #shouldMove} never blocks. */
   private final Map<ObjectKey, Optional<PersistentVolume>> volumes = new ConcurrentHashMap<>();
 
   /** @param nodes all nodes of the cluster */
@@ -46,7 +46,7 @@ public final class FencedHandover {
   }
 
   /** Whether the pod is to move, as far as its volumes are known. Otherwise it starts here again after the boot. */
-  public boolean moves(Pod pod) {
+  public boolean shouldMove(Pod pod) {
     return !PodPhases.isForceDeleted(pod) && Placement.leavesNotReadyNodes(pod)
         && Fencing.isMovable(pod, nodes.get(), claim -> volumes.getOrDefault(claim, Optional.empty()));
   }
@@ -57,12 +57,12 @@ public final class FencedHandover {
    * @param stopped a pod that has no process, and that this agent will not start again
    */
   public void release(Pod stopped) {
-    if (stopped.isDeleting() || !moves(stopped)) {
+    if (stopped.isDeleting() || !shouldMove(stopped)) {
       return;
     }
     try {
       VolumeClaims.usedBy(stopped).forEach(this::readVolume);
-      if (moves(stopped) && nodes.get().stream()
+      if (shouldMove(stopped) && nodes.get().stream()
           .anyMatch(node -> node.name().equals(stopped.spec().nodeName()) && Machines.isTaintedNotReady(node))) {
         delete(stopped);
       }
@@ -80,7 +80,7 @@ public final class FencedHandover {
 
   private void delete(Pod stopped) {
     // The next agent changes the version before it starts the pod, so a request that outlasts the reboot fails.
-    var deletion = Deletion.usual().ifUid(stopped.uid()).ifVersion(stopped.metadata().resourceVersion());
+    var deletion = Deletion.defaults().ifUid(stopped.uid()).ifVersion(stopped.metadata().resourceVersion());
     client.delete(Pod.TYPE, ObjectKey.of(stopped), deletion);
     events.record(stopped, EventType.NORMAL, "FencedPodReleased",
         "Node " + stopped.spec().nodeName() + " is shutting down and has stopped the pod; deleted it");

@@ -95,11 +95,11 @@ public final class FencedPods implements PodFence, LeaseWriter, AutoCloseable {
   @Override
   public Lease write(Lease renewal, UnaryOperator<Lease> request) {
     if (guarded.status().enforced()) {
-      FencingLease.promise(renewal);
+      FencingLease.markEnforced(renewal);
     }
     long sent = bootNanos.getAsLong();
     var stored = request.apply(renewal);
-    holder.renewed(stored, sent, bootNanos.getAsLong());
+    holder.recordRenewal(stored, sent, bootNanos.getAsLong());
     return stored;
   }
 
@@ -109,7 +109,7 @@ public final class FencedPods implements PodFence, LeaseWriter, AutoCloseable {
       return;
     }
     try {
-      var refusal = claim(onGuardWorker(() -> guarded.want(fenced(pod, cgroup))));
+      var refusal = claim(onGuardWorker(() -> guarded.retain(fenced(pod, cgroup))));
       // Read first, so that the guard gets this deadline or a later one.
       long deadline = holder.deadline(pod.uid()).orElse(0);
       var problem = onGuardWorker(guarded::updateGuard);
@@ -161,7 +161,7 @@ public final class FencedPods implements PodFence, LeaseWriter, AutoCloseable {
   private Optional<String> claim(FencedPod pod) {
     try {
       holder.claim(pod.uid(), bootNanos.getAsLong()).ifPresent(claim ->
-          holder.claimed(claim, client.patch(Pod.TYPE, pod.key(), Patch.strategic(claim.patch()).status())));
+          holder.recordClaim(claim, client.patch(Pod.TYPE, pod.key(), Patch.strategic(claim.patch()).status())));
       return Optional.empty();
     } catch (Refusal | Unreachable failed) {
       return Optional.of(String.valueOf(failed.getMessage()));

@@ -16,5 +16,5 @@ public interface Guard {
    *     already has
    * @return whether the guard had to be started
    */
-  boolean cover(Map<Path, Long> deadlines) throws IOException;
+  boolean setDeadlines(Map<Path, Long> deadlines) throws IOException;
 }

@@ -30,14 +30,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The client of {@code keelson-guard}, whose source describes the protocol. Starts a guard if none is running. Only the
- * worker "fencing guard" calls {@link #cover}.
+ * worker "fencing guard" calls {@link #setDeadlines}.
  */
 public final class GuardProcess implements Guard {
   private static final Logger LOG = LoggerFactory.getLogger(GuardProcess.class);
 
   private static final String SOCKET = "guard.sock";
-  private static final Duration RESPONSE_MAX = Duration.ofSeconds(3);
-  private static final Duration START_MAX = Duration.ofSeconds(10);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
 
   /** One second less than the margin, to allow for clock drift. */
   private static final Duration WATCHDOG_TIMEOUT = Fencing.MARGIN.minusSeconds(1);
@@ -72,7 +72,7 @@ public final class GuardProcess implements Guard {
   }
 
   @Override
-  public boolean cover(Map<Path, Long> deadlines) throws IOException {
+  public boolean setDeadlines(Map<Path, Long> deadlines) throws IOException {
     var request = deadlines.entrySet().stream()
         .map(pod -> TimeUnit.NANOSECONDS.toMillis(pod.getValue()) + " " + pod.getKey() + "\n")
         .collect(Collectors.joining("", "", "\n"));
@@ -91,13 +91,13 @@ public final class GuardProcess implements Guard {
 
   private List<String> exchange(String request) throws IOException {
     try (var channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-      var finished = unlessFinished(RESPONSE_MAX, channel);
+      var finished = closeOnTimeout(RESPONSE_TIMEOUT, channel);
       try {
         channel.connect(UnixDomainSocketAddress.of(socket));
         Channels.newOutputStream(channel).write(request.getBytes(StandardCharsets.UTF_8));
         return new String(Channels.newInputStream(channel).readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-      } catch (ClosedChannelException late) {
-        throw new IOException("the guard did not respond within " + RESPONSE_MAX.toSeconds() + " s", late);
+      } catch (ClosedChannelException timedOut) {
+        throw new IOException("the guard did not respond within " + RESPONSE_TIMEOUT.toSeconds() + " s", timedOut);
       } finally {
         finished.complete(true);
       }
@@ -127,8 +127,8 @@ public final class GuardProcess implements Guard {
     var command = new ArrayList<>(List.of("setsid", program.toString(), socket.toString()));
     watchdog.ifPresent(device ->
         command.addAll(List.of(device.path().toString(), Long.toString(WATCHDOG_TIMEOUT.toSeconds()))));
-    var process = Tools.HERE.start(Scopes.around("guard", command).toArray(String[]::new));
-    var finished = unlessFinished(START_MAX, process::destroy);
+    var process = Tools.HOST.start(Scopes.wrap("guard", command).toArray(String[]::new));
+    var finished = closeOnTimeout(START_TIMEOUT, process::destroy);
     try (var output = process.inputReader()) {
       var last = "no output";
       for (var line = output.readLine(); !"ready".equals(line); line = output.readLine()) {
@@ -145,7 +145,7 @@ public final class GuardProcess implements Guard {
   }
 
   /** Aborts a blocked call by closing {@code blocked}, unless the result is completed within the limit. */
-  private static CompletableFuture<Boolean> unlessFinished(Duration limit, Closeable blocked) {
+  private static CompletableFuture<Boolean> closeOnTimeout(Duration limit, Closeable blocked) {
     var finished = new CompletableFuture<Boolean>().completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS);
     var _ = finished.thenAccept(inTime -> {
       try {

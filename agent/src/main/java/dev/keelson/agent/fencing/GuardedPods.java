@@ -36,7 +36,7 @@ final class GuardedPods {
   /** The fenced pods by UID. */
   private final Map<String, FencedPod> pods = new HashMap<>();
   /** The uids of the pods that may still get a cgroup. */
-  private final Set<String> wanted = new HashSet<>();
+  private final Set<String> retained = new HashSet<>();
   private Runnable onFirstPod = () -> { };
   private boolean knowsAllPods;
   private Optional<String> guardProblem = Optional.empty();
@@ -91,14 +91,14 @@ final class GuardedPods {
   }
 
   /** Keeps the pod until {@link #release}, even while it has no cgroup. */
-  FencedPod want(FencedPod pod) throws IOException {
-    wanted.add(pod.uid());
+  FencedPod retain(FencedPod pod) throws IOException {
+    retained.add(pod.uid());
     add(pod);
     return pod;
   }
 
   void release(String uid) {
-    wanted.remove(uid);
+    retained.remove(uid);
   }
 
   private void add(FencedPod pod) throws IOException {
@@ -120,12 +120,12 @@ final class GuardedPods {
 
   /** Returns why the guard has not confirmed the current deadlines, if it has not. */
   Optional<String> updateGuard() {
-    pods.values().removeIf(this::forgetIfOver);
+    pods.values().removeIf(this::forgetIfFinished);
     holder.retain(pods.keySet());
     var deadlines = new HashMap<Path, Long>();
     pods.values().forEach(pod -> deadlines.put(pod.cgroup(), deadline(pod)));
     try {
-      if (guard.cover(deadlines) && guardRuns) {
+      if (guard.setDeadlines(deadlines) && guardRuns) {
         report(EventType.WARNING, "FencingGuardRestarted", "The fencing guard had exited, and was started again");
       }
       guardRuns = !pods.isEmpty();
@@ -142,8 +142,8 @@ final class GuardedPods {
     status = new Status(List.copyOf(pods.values()), knowsAllPods && guard.isInstalled() && problem.isEmpty());
   }
 
-  private boolean forgetIfOver(FencedPod pod) {
-    if (wanted.contains(pod.uid()) || !Files.notExists(pod.cgroup())) {
+  private boolean forgetIfFinished(FencedPod pod) {
+    if (retained.contains(pod.uid()) || !Files.notExists(pod.cgroup())) {
       return false;
     }
     try {

@@ -16,7 +16,7 @@ public record WatchdogDevice(Path path, boolean required) {
   public static final String NONE = "none";
 
   /** The kernel gives the machine's own PID namespace a fixed number. */
-  private static final String MACHINE_NAMESPACE = "pid:[4026531836]";
+  private static final String HOST_PID_NAMESPACE = "pid:[4026531836]";
 
   private static final List<String> CONTAINER_MARKS =
       List.of(".dockerenv", "run/.containerenv", "run/systemd/container", "run/keelson-local-node");
@@ -27,20 +27,20 @@ public record WatchdogDevice(Path path, boolean required) {
       return Optional.empty();
     }
     if (setting.equals(AUTO)) {
-      return ownsMachine(root) && canBeStopped(root)
+      return runsOnHost(root) && canBeStopped(root)
           ? Optional.of(new WatchdogDevice(root.resolve("dev/watchdog0"), false)) : Optional.empty();
     }
-    if (!ownsMachine(root)) {
+    if (!runsOnHost(root)) {
       throw new IOException("--fencing-watchdog: this node runs in a container, where " + setting
           + " would reset the host; remove the flag");
     }
     return Optional.of(new WatchdogDevice(Path.of(setting), true));
   }
 
-  private static boolean ownsMachine(Path root) {
+  private static boolean runsOnHost(Path root) {
     try {
       return CONTAINER_MARKS.stream().map(root::resolve).noneMatch(Files::exists)
-          && Files.readSymbolicLink(root.resolve("proc/self/ns/pid")).toString().equals(MACHINE_NAMESPACE)
+          && Files.readSymbolicLink(root.resolve("proc/self/ns/pid")).toString().equals(HOST_PID_NAMESPACE)
           && Files.readSymbolicLink(root.resolve("proc/self/ns/net"))
               .equals(Files.readSymbolicLink(root.resolve("proc/1/ns/net")));
     } catch (IOException hidden) {

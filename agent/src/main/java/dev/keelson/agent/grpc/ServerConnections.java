@@ -31,7 +31,7 @@ final class ServerConnections implements AutoCloseable {
 
   private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final ExecutorService calls = Threads.executor("grpc call");
-  private final Semaphore room = new Semaphore(CONNECTIONS_MAX);
+  private final Semaphore permits = new Semaphore(CONNECTIONS_MAX);
   private final Listener listener = new Listener();
   private final Server server;
 
@@ -43,12 +43,12 @@ final class ServerConnections implements AutoCloseable {
   }
 
   void add(SocketChannel client) throws IOException {
-    if (!room.tryAcquire()) {
+    if (!permits.tryAcquire()) {
       client.close();
       return;
     }
     var channel = new NioDomainSocketChannel(listener, client);
-    var _ = channel.closeFuture().addListener(_ -> room.release());
+    var _ = channel.closeFuture().addListener(_ -> permits.release());
     listener.pipeline().fireChannelRead(channel);
   }
 

@@ -44,17 +44,17 @@ public final class UnixChannel implements AutoCloseable {
   }
 
   /** Blocks, and throws gRPC's {@code StatusRuntimeException} if the call fails. */
-  public <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration limit) {
-    return ClientCalls.blockingUnaryCall(channel, method, within(limit), request);
+  public <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration timeout) {
+    return ClientCalls.blockingUnaryCall(channel, method, withTimeout(timeout), request);
   }
 
   /** Like {@link #call}, but also waits for a server that does not listen yet. */
-  public <Q, A> A callWhenConnected(MethodDescriptor<Q, A> method, Q request, Duration limit) {
-    return ClientCalls.blockingUnaryCall(channel, method, within(limit).withWaitForReady(), request);
+  public <Q, A> A callWhenConnected(MethodDescriptor<Q, A> method, Q request, Duration timeout) {
+    return ClientCalls.blockingUnaryCall(channel, method, withTimeout(timeout).withWaitForReady(), request);
   }
 
-  private static CallOptions within(Duration limit) {
-    return CallOptions.DEFAULT.withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS);
+  private static CallOptions withTimeout(Duration timeout) {
+    return CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** Returns the responses of a call without a deadline. The iterator blocks, and throws like {@link #call}. */

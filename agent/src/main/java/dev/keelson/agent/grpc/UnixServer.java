@@ -71,13 +71,13 @@ public final class UnixServer implements AutoCloseable {
     if (!Files.isDirectory(directory)) {
       Files.setPosixFilePermissions(Files.createDirectories(directory), PosixFilePermissions.fromString("rwxr-x---"));
     }
-    vacate(socket);
+    removeStaleSocket(socket);
     services.beforeListening();
     listener.bind(UnixDomainSocketAddress.of(socket));
   }
 
   /** Removes the socket of a process that has exited. */
-  static void vacate(Path socket) throws IOException {
+  static void removeStaleSocket(Path socket) throws IOException {
     if (Files.exists(socket)) {
       try (var _ = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
         throw new IOException("another process, such as a kubelet, listens on it");

@@ -41,7 +41,7 @@ final class AddressPool {
   }
 
   /** Allocates the next free address; empty if there is none. */
-  Optional<String> take() {
+  Optional<String> allocate() {
     int free = taken.nextClearBit(Math.max(cursor + 1, RESERVED));
     if (free >= size - 1) {
       free = taken.nextClearBit(RESERVED);
@@ -55,11 +55,11 @@ final class AddressPool {
   }
 
   /** Marks an address as already in use. */
-  void mark(String address) {
+  void markUsed(String address) {
     offset(address).ifPresent(taken::set);
   }
 
-  void give(String address) {
+  void release(String address) {
     offset(address).ifPresent(taken::clear);
   }
 

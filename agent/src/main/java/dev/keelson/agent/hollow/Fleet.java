@@ -32,12 +32,12 @@ final class Fleet {
   /** Applies the node's podCIDR, once it is assigned. */
   void nodeChanged(Optional<Node> after) {
     after.ifPresent(node -> Optional.ofNullable(nodes.get(node.name()))
-        .ifPresent(ours -> ours.network(node.spec().podCIDR())));
+        .ifPresent(ours -> ours.setPodCidr(node.spec().podCIDR())));
   }
 
   /** Called when the informer has delivered all pods. */
-  void complete() {
-    pods.complete();
+  void onSynced() {
+    pods.markSynced();
   }
 
   void flush() {

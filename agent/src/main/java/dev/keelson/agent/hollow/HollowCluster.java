@@ -3,7 +3,7 @@ package dev.keelson.agent.hollow;
 import dev.keelson.agent.node.Heartbeats;
 import dev.keelson.agent.node.NodeInfo;
 import dev.keelson.agent.pod.lifecycle.Loop;
-import dev.keelson.agent.pod.lifecycle.Reports;
+import dev.keelson.agent.pod.lifecycle.StatusWriter;
 import dev.keelson.agent.pod.lifecycle.Timers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Selection;
@@ -40,13 +40,13 @@ public final class HollowCluster implements AutoCloseable {
    * Registers the nodes and runs the pods that are on them; returns when all are registered.
    *
    * @param random a thread-safe generator
-   * @param fault is called after an error that ends the simulation
+   * @param onFatalError is called after an error that ends the simulation
    */
   public static HollowCluster start(ApiClient client, HollowSettings settings, InstantSource clock,
-      RandomGenerator random, Consumer<Throwable> fault) throws InterruptedException {
+      RandomGenerator random, Consumer<Throwable> onFatalError) throws InterruptedException {
     var cluster = new HollowCluster();
     var infos = IntStream.rangeClosed(1, settings.nodes()).mapToObj(number -> info(settings, number)).toList();
-    var fleet = cluster.fleet(client, settings, infos, clock, random, fault);
+    var fleet = cluster.fleet(client, settings, infos, clock, random, onFatalError);
     var heartbeats = cluster.add(Heartbeats.start(client, infos, settings.inFlightMax(), clock, random));
     heartbeats.awaitRegistered();
     var nodes = cluster.add(TypedInformer.start(client, Node.TYPE, new Selection("", LABEL, ""), random));
@@ -54,23 +54,23 @@ public final class HollowCluster implements AutoCloseable {
     nodes.synced().join();
     var pods = cluster.add(TypedInformer.start(client, Pod.TYPE, ASSIGNED, random));
     pods.listen((before, after) -> fleet.loop().post(() -> fleet.fleet().podChanged(before, after)));
-    var _ = pods.synced().thenRun(() -> fleet.loop().post(fleet.fleet()::complete));
+    var _ = pods.synced().thenRun(() -> fleet.loop().post(fleet.fleet()::onSynced));
     return cluster;
   }
 
   private record RunningFleet(Fleet fleet, Loop loop) {}
 
   private RunningFleet fleet(ApiClient client, HollowSettings settings, List<NodeInfo> infos, InstantSource clock,
-      RandomGenerator random, Consumer<Throwable> fault) {
+      RandomGenerator random, Consumer<Throwable> onFatalError) {
     var events = add(EventWriter.start(client, clock));
-    var reports = add(Reports.start(client, settings.inFlightMax(), clock));
-    var nodes = IntStream.range(0, infos.size()).mapToObj(i -> new HollowNode(infos.get(i), ownNetwork(i),
+    var reports = add(StatusWriter.start(client, settings.inFlightMax(), clock));
+    var nodes = IntStream.range(0, infos.size()).mapToObj(i -> new HollowNode(infos.get(i), fallbackCidr(i),
         settings.events() ? events.recorder(new EventSource("kubelet", infos.get(i).name())) : EventRecorder.NONE))
         .toList();
     var timers = new Timers(clock.instant());
-    var stored = add(FollowedKeys.start(client, random));
+    var stored = add(WatchedKeys.start(client, random));
     var fleet = new Fleet(nodes, stored, timers, settings.latency(), random, reports::offer);
-    var loop = add(new Loop(timers, clock, fault));
+    var loop = add(new Loop(timers, clock, onFatalError));
     loop.begin(fleet::flush);
     return new RunningFleet(fleet, loop);
   }
@@ -82,7 +82,7 @@ public final class HollowCluster implements AutoCloseable {
   }
 
   /** Returns a node's fallback pod network, outside the usual service and pod CIDRs. */
-  private static String ownNetwork(int index) {
+  private static String fallbackCidr(int index) {
     return "10." + (128 + index / NODES_PER_OCTET) + "." + index % NODES_PER_OCTET + ".0/24";
   }
 

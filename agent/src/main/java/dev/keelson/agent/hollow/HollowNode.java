@@ -20,16 +20,16 @@ final class HollowNode {
   /** As much of the Node object as admission reads. */
   private final Node object = Node.empty();
 
-  private String network;
+  private String podCidr;
   private AddressPool addresses;
 
-  /** @param ownNetwork the pod network to use until the node has a podCIDR */
-  HollowNode(NodeInfo info, String ownNetwork, EventRecorder events) {
+  /** @param fallbackCidr the pod network to use until the node has a podCIDR */
+  HollowNode(NodeInfo info, String fallbackCidr, EventRecorder events) {
     this.info = info;
     this.events = events;
     object.editStatus().editAllocatable().texts().putAll(info.capacity());
-    this.network = ownNetwork;
-    this.addresses = AddressPool.of(ownNetwork).orElseThrow();
+    this.podCidr = fallbackCidr;
+    this.addresses = AddressPool.of(fallbackCidr).orElseThrow();
   }
 
   String name() {
@@ -45,10 +45,10 @@ final class HollowNode {
   }
 
   /** Switches to the podCIDR that the cluster has assigned. Existing pods keep their addresses. */
-  void network(String cidr) {
-    if (!cidr.equals(network)) {
+  void setPodCidr(String cidr) {
+    if (!cidr.equals(podCidr)) {
       AddressPool.of(cidr).ifPresent(pool -> {
-        network = cidr;
+        podCidr = cidr;
         addresses = pool;
       });
     }
@@ -68,22 +68,22 @@ final class HollowNode {
   }
 
   Optional<String> takeAddress() {
-    return addresses.take();
+    return addresses.allocate();
   }
 
   void markAddress(String address) {
-    addresses.mark(address);
+    addresses.markUsed(address);
   }
 
   void releaseAddress(String address) {
-    addresses.give(address);
+    addresses.release(address);
   }
 
   boolean hasImage(String image) {
     return images.contains(image);
   }
 
-  void keepImage(String image) {
+  void addImage(String image) {
     images.add(image);
   }
 }

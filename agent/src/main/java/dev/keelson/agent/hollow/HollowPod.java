@@ -23,16 +23,16 @@ final class HollowPod extends TrackedPod {
   boolean missingReported;
 
   /** Whether the pod has been deleted from the API. */
-  boolean isGone;
+  boolean isDeleted;
 
   HollowPod(HollowNode node, Pod pod, PodRun run) {
     super(pod, run);
     this.node = node;
-    this.ready = desired("ready");
+    this.ready = hollowAnnotation("ready");
   }
 
   /** Returns the value of the pod's annotation {@code hollow.keelson.dev/NAME}; empty if it is absent. */
-  String desired(String name) {
+  String hollowAnnotation(String name) {
     return pod().annotation("hollow.keelson.dev/" + name);
   }
 }

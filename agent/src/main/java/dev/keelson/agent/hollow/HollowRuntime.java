@@ -1,7 +1,7 @@
 package dev.keelson.agent.hollow;
 
 import dev.keelson.agent.pod.Action;
-import dev.keelson.agent.pod.End;
+import dev.keelson.agent.pod.ContainerExit;
 import dev.keelson.agent.pod.ImageName;
 import dev.keelson.agent.pod.Instance;
 import dev.keelson.agent.pod.PodRun;
@@ -60,9 +60,9 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
   }
 
   @Override
-  public Optional<HollowPod> track(Pod pod, PodRun run) {
+  public Optional<HollowPod> track(Pod pod, PodRun scheduleSignals) {
     var tracked = Optional.ofNullable(nodes.get(pod.spec().nodeName()))
-        .map(node -> new HollowPod(node, pod, run));
+        .map(node -> new HollowPod(node, pod, scheduleSignals));
     tracked.ifPresent(added -> added.node.add(added));
     return tracked;
   }
@@ -81,16 +81,16 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
     }
     for (var container : pod.run().containers()) {
       if (container.state() instanceof RunState.Running live) {
-        pod.node.keepImage(container.spec().image());
-        run(pod, container.spec(), pod.attempts.merge(container.name(), 1, Integer::sum),
+        pod.node.addImage(container.spec().image());
+        scheduleSignals(pod, container.spec(), pod.attempts.merge(container.name(), 1, Integer::sum),
             Duration.between(live.startedAt(), timers.now()));
       }
     }
   }
 
   @Override
-  public void changed(HollowPod pod) {
-    var ready = pod.desired("ready");
+  public void podUpdated(HollowPod pod) {
+    var ready = pod.hollowAnnotation("ready");
     if (!ready.equals(pod.ready) && !ready.isEmpty()) {
       pod.run().containers().stream().filter(container -> container.spec().definition().hasReadinessProbe())
           .forEach(container ->
@@ -110,22 +110,22 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
   }
 
   @Override
-  public void gone(HollowPod pod) {
+  public void podDeleted(HollowPod pod) {
     pod.node.remove(pod);
-    pod.isGone = true;
-    clear(pod);
+    pod.isDeleted = true;
+    releaseAddress(pod);
   }
 
   @Override
   public void act(HollowPod pod, Action action) {
     switch (action) {
-      case Action.CreateSandbox _ -> mount(pod, WATCH_LAG);
+      case Action.CreateSandbox _ -> awaitVolumes(pod, WATCH_LAG);
       case Action.PullImage(var container) -> ensureImage(pod, container);
-      case Action.StartContainer(var container, int attempt) -> begin(pod, container, attempt);
+      case Action.StartContainer(var container, int attempt) -> startContainer(pod, container, attempt);
       case Action.StopContainer(var container, var grace) -> stop(pod, container, grace);
       case Action.KillContainer(var container) -> kill(pod, container);
       case Action.RemoveSandbox _ -> {
-        clear(pod);
+        releaseAddress(pod);
         signalAfter(pod, Duration.ZERO, new Signal.SandboxRemoved());
       }
       case Action.RecordEvent event -> pod.node.events().recordPart(pod.pod(), event.fieldPath(),
@@ -134,24 +134,24 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
   }
 
   /** Creates the sandbox once the ConfigMaps and Secrets of the pod's volumes exist. */
-  private void mount(HollowPod pod, Duration pause) {
-    if (pod.run().hasEnded() || pod.isGone) {
+  private void awaitVolumes(HollowPod pod, Duration pause) {
+    if (pod.run().hasEnded() || pod.isDeleted) {
       return;
     }
     var missing = new References(pod.pod(), stored).missingInVolumes();
     if (missing.isEmpty()) {
-      prepare(pod);
+      createSandbox(pod);
       return;
     }
     if (!pause.equals(WATCH_LAG) && !pod.missingReported) {
       pod.node.events().record(pod.pod(), EventType.WARNING, "FailedMount", missing.get());
       pod.missingReported = true;
     }
-    timers.after(pause, () -> mount(pod, VOLUMES_RETRY));
+    timers.after(pause, () -> awaitVolumes(pod, VOLUMES_RETRY));
   }
 
-  private void prepare(HollowPod pod) {
-    if (pod.run().hasEnded() || pod.isGone) {
+  private void createSandbox(HollowPod pod) {
+    if (pod.run().hasEnded() || pod.isDeleted) {
       return;
     }
     if (pod.run().spec().hostNetwork()) {
@@ -165,11 +165,11 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
     } else {
       pod.node.events().record(pod.pod(), EventType.WARNING, "FailedCreatePodSandBox",
           "Failed to create pod sandbox: no free IP address on node " + pod.node.name());
-      timers.after(SANDBOX_RETRY, () -> prepare(pod));
+      timers.after(SANDBOX_RETRY, () -> createSandbox(pod));
     }
   }
 
-  private void clear(HollowPod pod) {
+  private void releaseAddress(HollowPod pod) {
     if (!pod.address.isEmpty()) {
       pod.node.releaseAddress(pod.address);
       pod.address = "";
@@ -180,30 +180,30 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
     var name = container.name();
     var image = container.image();
     boolean present = pod.node.hasImage(image);
-    var objection = ImageName.objection(image);
-    if (objection.isPresent()) {
-      refuse(pod, name, "InvalidImageName", objection.get());
+    var nameError = ImageName.validationError(image);
+    if (nameError.isPresent()) {
+      failPull(pod, name, "InvalidImageName", nameError.get());
     } else if (present && container.pullPolicy() != PullPolicy.ALWAYS) {
       signalAfter(pod, Duration.ZERO, new Signal.ImagePulled(name, Optional.empty()));
     } else if (container.pullPolicy() == PullPolicy.NEVER) {
-      refuse(pod, name, "ErrImageNeverPull",
+      failPull(pod, name, "ErrImageNeverPull",
           "Container image \"" + image + "\" is not present with pull policy of Never");
     } else {
       pull(pod, name, image);
     }
   }
 
-  private void refuse(HollowPod pod, String container, String reason, String message) {
+  private void failPull(HollowPod pod, String container, String reason, String message) {
     signalAfter(pod, Duration.ZERO, new Signal.PullFailed(container, reason, message));
   }
 
   private void pull(HollowPod pod, String container, String image) {
     var took = simulatedRun.latency().pull();
     signalAfter(pod, Duration.ZERO, new Signal.PullStarted(container));
-    var failure = MissingImage.objection(ImageName.of(image))
+    var failure = MissingImage.pullError(ImageName.of(image))
         .or(() -> failsRandomly() ? Optional.of("simulated failure") : Optional.empty());
     if (failure.isEmpty()) {
-      pod.node.keepImage(image);
+      pod.node.addImage(image);
     }
     signalAfter(pod, took, failure.<Signal>map(message -> new Signal.PullFailed(container, "ErrImagePull", message))
         .orElseGet(() -> new Signal.ImagePulled(container, Optional.of(new Signal.Pull(took, IMAGE_BYTES)))));
@@ -213,7 +213,7 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
     return simulatedRun.latency().failureRate() > 0 && random.nextDouble() < simulatedRun.latency().failureRate();
   }
 
-  private void begin(HollowPod pod, ContainerSpec container, int attempt) {
+  private void startContainer(HollowPod pod, ContainerSpec container, int attempt) {
     var name = container.name();
     if (failsRandomly()) {
       signalAfter(pod, simulatedRun.latency().start(),
@@ -231,26 +231,26 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
         image.toString(), image.repository() + "@sha256:" + Sha256.hex(image.toString()));
     timers.after(simulatedRun.latency().start(), () -> {
       signals.accept(pod, new Signal.Started(name, instance));
-      run(pod, container, number, Duration.ZERO);
+      scheduleSignals(pod, container, number, Duration.ZERO);
     });
   }
 
-  private void run(HollowPod pod, ContainerSpec container, int number, Duration age) {
+  private void scheduleSignals(HollowPod pod, ContainerSpec container, int number, Duration age) {
     var name = container.name();
-    var script = simulatedRun.script(pod, container);
+    var script = simulatedRun.predictExit(pod, container);
     script.time().ifPresent(time -> {
       var left = time.minus(age);
       signalIfSameRun(pod, name, number, left.isNegative() ? Duration.ZERO : left,
-          new Signal.Exited(name, End.of(script.exitCode())));
+          new Signal.Exited(name, ContainerExit.of(script.exitCode())));
     });
     if (container.definition().hasStartupProbe()) {
-      simulatedRun.untilPassed(pod, container.definition().startupProbe()).ifPresent(
+      simulatedRun.timeUntilSuccess(pod, container.definition().startupProbe()).ifPresent(
           time -> signalIfSameRun(pod, name, number, time, new Signal.StartupProbePassed(name)));
     }
     if (container.definition().hasReadinessProbe() && !pod.ready.isEmpty()) {
       signalIfSameRun(pod, name, number, Duration.ZERO, new Signal.Probed(name, pod.ready.equals("true")));
     } else if (container.definition().hasReadinessProbe()) {
-      simulatedRun.untilPassed(pod, container.definition().readinessProbe()).ifPresent(
+      simulatedRun.timeUntilSuccess(pod, container.definition().readinessProbe()).ifPresent(
           time -> signalIfSameRun(pod, name, number, time, new Signal.Probed(name, true)));
     }
   }
@@ -260,13 +260,13 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
     var time = simulatedRun.stopTime(pod);
     boolean killed = time.compareTo(grace) > 0;
     signalIfSameRun(pod, name, pod.attempts.getOrDefault(name, 0), killed ? grace : time,
-        new Signal.Exited(name, End.of(killed ? Termination.KILLED : TERMINATED)));
+        new Signal.Exited(name, ContainerExit.of(killed ? Termination.KILLED : TERMINATED)));
   }
 
   private void kill(HollowPod pod, ContainerSpec container) {
     var name = container.name();
     signalIfSameRun(pod, name, pod.attempts.getOrDefault(name, 0), Duration.ZERO,
-        new Signal.Exited(name, End.of(Termination.KILLED)));
+        new Signal.Exited(name, ContainerExit.of(Termination.KILLED)));
   }
 
   private void signalAfter(HollowPod pod, Duration delay, Signal signal) {

@@ -36,7 +36,7 @@ public final class HollowVolumes implements AutoCloseable {
   static final String PROVISIONER = "hollow.keelson.dev";
 
   private static final String CLASS = "hollow";
-  private static final String DEFAULT = "storageclass.kubernetes.io/is-default-class";
+  private static final String DEFAULT_ANNOTATION = "storageclass.kubernetes.io/is-default-class";
 
   private final ApiClient client;
   private final TypedInformer<PersistentVolumeClaim> claims;
@@ -46,7 +46,7 @@ public final class HollowVolumes implements AutoCloseable {
 
   private HollowVolumes(ApiClient client, InstantSource clock, RandomGenerator random) {
     this.client = client;
-    due = new WorkQueue<>(clock, Backoff.USUAL);
+    due = new WorkQueue<>(clock, Backoff.DEFAULT);
     claims = TypedInformer.start(client, PersistentVolumeClaim.TYPE, Selection.ALL, random);
     volumes = TypedInformer.start(client, PersistentVolume.TYPE, Selection.ALL, random);
     claims.listen((_, after) -> after.map(ObjectKey::of).ifPresent(due::add));
@@ -63,15 +63,15 @@ public final class HollowVolumes implements AutoCloseable {
     client.createIfAbsent(CSIDriver.TYPE, "", driver);
     var classes = client.list(StorageClass.TYPE, Selection.ALL);
     if (classes.stream().noneMatch(each -> each.name().equals(CLASS))) {
-      boolean first = classes.stream().noneMatch(each -> each.annotation(DEFAULT).equals("true"));
-      client.createIfAbsent(StorageClass.TYPE, "", storageClass(first));
+      boolean isDefault = classes.stream().noneMatch(each -> each.annotation(DEFAULT_ANNOTATION).equals("true"));
+      client.createIfAbsent(StorageClass.TYPE, "", storageClass(isDefault));
     }
     return new HollowVolumes(client, clock, random);
   }
 
-  private static StorageClass storageClass(boolean first) {
+  private static StorageClass storageClass(boolean isDefault) {
     var object = StorageClass.empty().setProvisioner(PROVISIONER);
-    object.editMetadata().setName(CLASS).editAnnotations().put(DEFAULT, Boolean.toString(first));
+    object.editMetadata().setName(CLASS).editAnnotations().put(DEFAULT_ANNOTATION, Boolean.toString(isDefault));
     return object;
   }
 
@@ -133,7 +133,7 @@ public final class HollowVolumes implements AutoCloseable {
   }
 
   private void delete(PersistentVolume volume) {
-    client.deleteIfThere(PersistentVolume.TYPE, ObjectKey.of(volume), Deletion.usual().ifUid(volume.uid()));
+    client.deleteIfExists(PersistentVolume.TYPE, ObjectKey.of(volume), Deletion.defaults().ifUid(volume.uid()));
   }
 
   @Override

@@ -14,7 +14,7 @@ final class MissingImage {
   private MissingImage() {}
 
   /** Returns the pull error if the registry is in {@code .invalid} (RFC 2606), or the name matches {@link #MISSING}. */
-  static Optional<String> objection(ImageName image) {
+  static Optional<String> pullError(ImageName image) {
     var unpacked = "failed to pull and unpack image \"" + image + "\": failed to resolve reference \"" + image + "\": ";
     if (image.registry().endsWith(".invalid")) {
       return Optional.of(

@@ -56,8 +56,8 @@ record References(Pod pod, StoredKeys stored) {
   /** Returns why a container's environment cannot be resolved; empty if it can. */
   Optional<String> missingInVariables(Container container) {
     for (var source : Source.values()) {
-      var whole = container.envFrom().stream().flatMap(item -> source.in(item).stream());
-      var single = container.env().stream().flatMap(item -> source.in(item.valueFrom()).stream());
+      var whole = container.envFrom().stream().flatMap(item -> source.selectorIn(item).stream());
+      var single = container.env().stream().flatMap(item -> source.selectorIn(item.valueFrom()).stream());
       var missing = Stream.concat(whole, single).flatMap(reference -> missing(source, reference).stream()).findFirst();
       if (missing.isPresent()) {
         return missing;

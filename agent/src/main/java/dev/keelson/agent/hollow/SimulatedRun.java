@@ -15,12 +15,12 @@ import java.util.Optional;
  * result of readiness probes from now on. {@code stop-time} is how long a container takes to stop.
  */
 record SimulatedRun(Latency latency) {
-  Script script(HollowPod pod, ContainerSpec container) {
-    var script = Script.of(container.definition(), latency.run(), isExpectedToExit(pod, container));
-    var time = GoDuration.findLenient(pod.desired("run-time"));
-    var code = pod.desired("exit-code");
-    return new Script(time.isPresent() ? time : script.time(),
-        code.matches("\\d{1,3}") ? Integer.parseInt(code) : script.exitCode());
+  PredictedExit predictExit(HollowPod pod, ContainerSpec container) {
+    var predicted = PredictedExit.of(container.definition(), latency.run(), isExpectedToExit(pod, container));
+    var time = GoDuration.tryParseLenient(pod.hollowAnnotation("run-time"));
+    var code = pod.hollowAnnotation("exit-code");
+    return new PredictedExit(time.isPresent() ? time : predicted.time(),
+        code.matches("\\d{1,3}") ? Integer.parseInt(code) : predicted.exitCode());
   }
 
   /** Whether others wait for the container to exit, as for init containers, Jobs, and Helm's hooks and tests. */
@@ -39,17 +39,17 @@ record SimulatedRun(Latency latency) {
   }
 
   /** Returns the time until a probe succeeds; empty for never. Only a command such as {@code exit 1} fails. */
-  Optional<Duration> untilPassed(HollowPod pod, Probe probe) {
-    var desired = pod.desired("ready-after");
+  Optional<Duration> timeUntilSuccess(HollowPod pod, Probe probe) {
+    var desired = pod.hollowAnnotation("ready-after");
     if (!desired.isEmpty()) {
-      return GoDuration.findLenient(desired);
+      return GoDuration.tryParseLenient(desired);
     }
     boolean fails = !probe.exec().command().isEmpty()
-        && Script.ofCommand(probe.exec().command(), Duration.ZERO, false).exitCode() != 0;
+        && PredictedExit.ofCommand(probe.exec().command(), Duration.ZERO, false).exitCode() != 0;
     return fails ? Optional.empty() : Optional.of(Duration.ZERO);
   }
 
   Duration stopTime(HollowPod pod) {
-    return GoDuration.findLenient(pod.desired("stop-time")).orElse(latency.stop());
+    return GoDuration.tryParseLenient(pod.hollowAnnotation("stop-time")).orElse(latency.stop());
   }
 }

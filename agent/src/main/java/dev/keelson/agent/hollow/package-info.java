@@ -7,7 +7,7 @@
  * loop of its {@link dev.keelson.agent.pod.lifecycle.PodLifecycle}.
  *
  * <p>{@link dev.keelson.agent.hollow.Latency} defines how long operations take, and
- * {@link dev.keelson.agent.hollow.Script} what a container does, according to its command.
+ * {@link dev.keelson.agent.hollow.PredictedExit} what a container does, according to its command.
  *
  * <p>Must not know: the rules of a pod's life cycle, which are in {@link dev.keelson.agent.pod}.
  */

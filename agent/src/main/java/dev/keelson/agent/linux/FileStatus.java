@@ -44,16 +44,16 @@ public record FileStatus(int mode, int group, int links, long inode, long bytes,
 
   /** Reads the status of a name in an open directory or, for an empty name, of the descriptor; empty if absent. */
   static Optional<FileStatus> read(int descriptor, RawPath name) throws LinuxFailure {
-    var answer = new byte[STRUCT_BYTES];
+    var struct = new byte[STRUCT_BYTES];
     int flags = AT_SYMLINK_NOFOLLOW | AT_NO_AUTOMOUNT | AT_EMPTY_PATH | AT_STATX_DONT_SYNC;
-    if (Calls.LIBC.statx(descriptor, name.terminated(), flags, STATX_BASIC_STATS | STATX_MNT_ID, answer) < 0) {
-      int errno = Calls.errno();
-      if (errno == Calls.ENOENT) {
+    if (Syscalls.LIBC.statx(descriptor, name.terminated(), flags, STATX_BASIC_STATS | STATX_MNT_ID, struct) < 0) {
+      int errno = Syscalls.errno();
+      if (errno == Syscalls.ENOENT) {
         return Optional.empty();
       }
-      throw Calls.failure(errno, "read the status of", name);
+      throw Syscalls.failure(errno, "read the status of", name);
     }
-    var fields = ByteBuffer.wrap(answer).order(ByteOrder.nativeOrder());
+    var fields = ByteBuffer.wrap(struct).order(ByteOrder.nativeOrder());
     boolean hasMount = (fields.getInt(0) & STATX_MNT_ID) != 0;
     return Optional.of(new FileStatus(Short.toUnsignedInt(fields.getShort(MODE)), fields.getInt(GROUP),
         fields.getInt(LINKS), fields.getLong(INODE), fields.getLong(BLOCKS) * BLOCK_BYTES,

@@ -8,7 +8,7 @@ import java.util.List;
 /** System calls that Java has no API for. Thread-safe. Each throws {@link LinuxFailure} on a kernel error. */
 public interface Linux {
   /** Mounts a tmpfs; {@code options} are the kernel's, such as {@code size=1048576}. */
-  void mountMemory(Path directory, String options) throws IOException;
+  void mountTmpfs(Path directory, String options) throws IOException;
 
   /** Mounts a hugetlbfs; {@code options} are the kernel's, such as {@code pagesize=2097152}. */
   void mountHugePages(Path directory, String options) throws IOException;
@@ -42,14 +42,14 @@ public interface Linux {
   boolean isMountPoint(Path directory) throws IOException;
 
   /** Returns the capacity and free space of the file system that contains the path. */
-  Space space(Path path) throws IOException;
+  FileSystemSize space(Path path) throws IOException;
 
   /**
    * Opens a path below a directory, safely even if names are changed at the same time. Links are followed as long as
    * they stay below the directory.
    *
    * @throws java.nio.file.NoSuchFileException if nothing is there
-   * @throws LinuxFailure with {@link LinuxFailure#LEADS_OUT} if a link leads out of the directory
+   * @throws LinuxFailure with {@link LinuxFailure#EXDEV} if a link leads out of the directory
    */
-  Opened openBelow(Path directory, Path part) throws IOException;
+  OpenHandle openBelow(Path directory, Path part) throws IOException;
 }

@@ -5,10 +5,10 @@ import java.io.IOException;
 /** A system call failed. */
 public final class LinuxFailure extends IOException {
   /** EXDEV: a path escapes from the directory that it must stay in. */
-  public static final int LEADS_OUT = 18;
+  public static final int EXDEV = 18;
 
   /** EINVAL: the kernel does not accept an argument. */
-  public static final int INVALID = 22;
+  public static final int EINVAL = 22;
 
   private static final long serialVersionUID = 1;
 

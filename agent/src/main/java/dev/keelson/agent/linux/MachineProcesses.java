@@ -20,14 +20,15 @@ public final class MachineProcesses {
   private static final Path PROC = Path.of("/proc");
   private static final Duration POLL = Duration.ofMillis(20);
   /** A killed process exits at once, unless it waits for a disk. */
-  private static final Duration KILL_MAX = Duration.ofSeconds(30);
+  private static final Duration KILL_TIMEOUT = Duration.ofSeconds(30);
 
   private MachineProcesses() {}
 
   /** Returns the other processes whose command line matches. */
   public static List<ProcessHandle> find(Predicate<List<String>> command) {
     return ProcessHandle.allProcesses().filter(process -> !process.equals(ProcessHandle.current())
-        && command.test(command(process)) && shares(process, "pid") && shares(process, "net")).toList();
+        && command.test(command(process)) && sharesNamespace(process, "pid") && sharesNamespace(process, "net"))
+        .toList();
   }
 
   /** Returns the command line; empty if the process has exited. */
@@ -35,7 +36,7 @@ public final class MachineProcesses {
     try {
       var text = new String(Files.readAllBytes(directory(process).resolve("cmdline")), StandardCharsets.UTF_8);
       return text.isEmpty() ? List.of() : List.of(text.split("\0", -1));
-    } catch (IOException gone) {
+    } catch (IOException exited) {
       return List.of();
     }
   }
@@ -43,7 +44,7 @@ public final class MachineProcesses {
   public static boolean hasOpen(ProcessHandle process, Path file) {
     try (var descriptors = Files.list(directory(process).resolve("fd"))) {
       return descriptors.anyMatch(descriptor -> leadsTo(descriptor, file));
-    } catch (IOException | UncheckedIOException gone) {
+    } catch (IOException | UncheckedIOException exited) {
       return false;
     }
   }
@@ -62,7 +63,7 @@ public final class MachineProcesses {
       throws IOException, InterruptedException {
     processes.forEach(ProcessHandle::destroy);
     await(processes, grace).forEach(ProcessHandle::destroyForcibly);
-    var stuck = await(processes, KILL_MAX);
+    var stuck = await(processes, KILL_TIMEOUT);
     if (!stuck.isEmpty()) {
       throw new IOException("process " + stuck.getFirst().pid() + " does not exit after SIGKILL, probably because it"
           + " waits for a disk");
@@ -73,27 +74,27 @@ public final class MachineProcesses {
       throws InterruptedException {
     var running = new ArrayList<ProcessHandle>(processes);
     var _ = Wait.atMost(limit).every(POLL).until(() -> {
-      running.removeIf(process -> !runs(process));
+      running.removeIf(process -> !isRunning(process));
       return running.isEmpty();
     });
     return running;
   }
 
   /** Java counts a zombie as alive. It holds nothing once its other threads have exited too. */
-  private static boolean runs(ProcessHandle process) {
+  private static boolean isRunning(ProcessHandle process) {
     try {
       var status = Files.readAllLines(directory(process).resolve("status"), StandardCharsets.ISO_8859_1);
       return process.isAlive() && !(status.contains("State:\tZ (zombie)") && status.contains("Threads:\t1"));
-    } catch (IOException gone) {
+    } catch (IOException exited) {
       return false;
     }
   }
 
-  private static boolean shares(ProcessHandle process, String namespace) {
+  private static boolean sharesNamespace(ProcessHandle process, String namespace) {
     try {
       return Files.readSymbolicLink(directory(process).resolve("ns").resolve(namespace))
           .equals(Files.readSymbolicLink(PROC.resolve("self/ns").resolve(namespace)));
-    } catch (IOException gone) {
+    } catch (IOException exited) {
       return false;
     }
   }

@@ -46,59 +46,59 @@ public final class NativeLinux implements Linux {
 
   /** Loads the C library now: a worker that is interrupted while it loads would leave it unusable for good. */
   public NativeLinux() {
-    var _ = Calls.errno();
+    var _ = Syscalls.errno();
   }
 
   @Override
-  public void mountMemory(Path directory, String options) throws IOException {
-    Calls.check(Calls.LIBC.mount(RawPath.of("tmpfs").terminated(), bytes(directory), "tmpfs", 0, options),
+  public void mountTmpfs(Path directory, String options) throws IOException {
+    Syscalls.check(Syscalls.LIBC.mount(RawPath.of("tmpfs").terminated(), bytes(directory), "tmpfs", 0, options),
         "mount a tmpfs at", directory);
   }
 
   @Override
   public void mountHugePages(Path directory, String options) throws IOException {
-    Calls.check(Calls.LIBC.mount(RawPath.of("nodev").terminated(), bytes(directory), "hugetlbfs", 0, options),
+    Syscalls.check(Syscalls.LIBC.mount(RawPath.of("nodev").terminated(), bytes(directory), "hugetlbfs", 0, options),
         "mount huge pages at", directory);
   }
 
   @Override
   public void bind(Path source, Path target) throws IOException {
-    Calls.check(Calls.LIBC.mount(bytes(source), bytes(target), "", MS_BIND, ""), "mount", target);
+    Syscalls.check(Syscalls.LIBC.mount(bytes(source), bytes(target), "", MS_BIND, ""), "mount", target);
   }
 
   @Override
   public void bindTree(Path source, Path target) throws IOException {
-    Calls.check(Calls.LIBC.mount(bytes(source), bytes(target), "", MS_BIND | MS_REC, ""), "mount", target);
+    Syscalls.check(Syscalls.LIBC.mount(bytes(source), bytes(target), "", MS_BIND | MS_REC, ""), "mount", target);
   }
 
   /** With MS_SLAVE, a mount without copies returns to what it was before it was shared: private, or a slave. */
   @Override
   public void setShared(Path target, boolean shared) throws IOException {
-    Calls.check(Calls.LIBC.mount(bytes(target), bytes(target), "", shared ? MS_SHARED : MS_SLAVE, ""),
+    Syscalls.check(Syscalls.LIBC.mount(bytes(target), bytes(target), "", shared ? MS_SHARED : MS_SLAVE, ""),
         "change the propagation of", target);
   }
 
   @Override
   public void detach(Path target) throws IOException {
-    if (!Umount.lazily(target, this)) {
+    if (!Umount.unmountLazily(target, this)) {
       unmount(target);
     }
   }
 
   @Override
   public void unmount(Path target) throws IOException {
-    Calls.check(Calls.LIBC.umount2(bytes(target), MNT_DETACH | UMOUNT_NOFOLLOW), "unmount", target);
+    Syscalls.check(Syscalls.LIBC.umount2(bytes(target), MNT_DETACH | UMOUNT_NOFOLLOW), "unmount", target);
   }
 
   @Override
   public void unmountTree(Path target) throws IOException {
-    Calls.check(Calls.LIBC.mount(bytes(target), bytes(target), "", MS_REC | MS_PRIVATE, ""), "unshare", target);
+    Syscalls.check(Syscalls.LIBC.mount(bytes(target), bytes(target), "", MS_REC | MS_PRIVATE, ""), "unshare", target);
     detach(target);
   }
 
   @Override
   public List<Mount> mounts() throws IOException {
-    return Mount.table(MOUNTS);
+    return Mount.readTable(MOUNTS);
   }
 
   @Override
@@ -109,46 +109,46 @@ public final class NativeLinux implements Linux {
   }
 
   @Override
-  public Space space(Path path) throws IOException {
-    var answer = Memory.allocateDirect(Calls.RUNTIME, Statfs.BYTES);
-    Calls.check(Calls.LIBC.statfs(bytes(path), answer), "read the file system statistics of", path);
-    long block = answer.getLongLong(Statfs.BLOCK_BYTES);
-    return new Space(block * answer.getLongLong(Statfs.BLOCKS), block * answer.getLongLong(Statfs.BLOCKS_FREE),
-        answer.getLongLong(Statfs.FILES), answer.getLongLong(Statfs.FILES_FREE),
-        block * (answer.getLongLong(Statfs.BLOCKS) - answer.getLongLong(Statfs.BLOCKS_UNUSED)));
+  public FileSystemSize space(Path path) throws IOException {
+    var struct = Memory.allocateDirect(Syscalls.RUNTIME, Statfs.BYTES);
+    Syscalls.check(Syscalls.LIBC.statfs(bytes(path), struct), "read the file system statistics of", path);
+    long block = struct.getLongLong(Statfs.BLOCK_BYTES);
+    return new FileSystemSize(block * struct.getLongLong(Statfs.BLOCKS), block * struct.getLongLong(Statfs.BLOCKS_FREE),
+        struct.getLongLong(Statfs.FILES), struct.getLongLong(Statfs.FILES_FREE),
+        block * (struct.getLongLong(Statfs.BLOCKS) - struct.getLongLong(Statfs.BLOCKS_UNUSED)));
   }
 
   @Override
-  public Opened openBelow(Path directory, Path part) throws IOException {
-    int top = Calls.LIBC.open(bytes(directory), Calls.O_PATH | Calls.O_CLOEXEC, 0);
-    Calls.check(top, "open", directory);
+  public OpenHandle openBelow(Path directory, Path part) throws IOException {
+    int top = Syscalls.LIBC.open(bytes(directory), Syscalls.O_PATH | Syscalls.O_CLOEXEC, 0);
+    Syscalls.check(top, "open", directory);
     try {
       return new OpenFile(openBelow(top, directory, part));
     } finally {
-      Calls.LIBC.close(top);
+      Syscalls.LIBC.close(top);
     }
   }
 
   private static int openBelow(int top, Path directory, Path part) throws IOException {
-    var how = Memory.allocateDirect(Calls.RUNTIME, OpenHow.BYTES, true);
-    how.putLongLong(OpenHow.FLAGS, Calls.O_PATH | Calls.O_CLOEXEC);
+    var how = Memory.allocateDirect(Syscalls.RUNTIME, OpenHow.BYTES, true);
+    how.putLongLong(OpenHow.FLAGS, Syscalls.O_PATH | Syscalls.O_CLOEXEC);
     how.putLongLong(OpenHow.RESOLVE, RESOLVE_BENEATH);
     long file = -1;
-    int errno = Calls.EAGAIN;
-    for (int i = 0; i < OPEN_TRIES && file < 0 && errno == Calls.EAGAIN; i++) {
-      file = Calls.LIBC.syscall(OPENAT2, top, bytes(part), how, OpenHow.BYTES);
-      errno = Calls.errno();
+    int errno = Syscalls.EAGAIN;
+    for (int i = 0; i < OPEN_TRIES && file < 0 && errno == Syscalls.EAGAIN; i++) {
+      file = Syscalls.LIBC.syscall(OPENAT2, top, bytes(part), how, OpenHow.BYTES);
+      errno = Syscalls.errno();
     }
-    if (file < 0 && errno == Calls.ENOENT) {
+    if (file < 0 && errno == Syscalls.ENOENT) {
       throw new NoSuchFileException(directory.resolve(part).toString());
     }
     if (file < 0) {
-      throw Calls.failure(errno, "open", part + " in " + directory);
+      throw Syscalls.failure(errno, "open", part + " in " + directory);
     }
     return Math.toIntExact(file);
   }
 
-  private record OpenFile(int number) implements Opened {
+  private record OpenFile(int number) implements OpenHandle {
     @Override
     public Path path() {
       return FILES.resolve(Integer.toString(number));
@@ -156,7 +156,7 @@ public final class NativeLinux implements Linux {
 
     @Override
     public void close() {
-      Calls.LIBC.close(number);
+      Syscalls.LIBC.close(number);
     }
   }
 

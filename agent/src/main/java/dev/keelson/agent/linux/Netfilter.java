@@ -84,7 +84,7 @@ public final class Netfilter {
   }
 
   public static Netfilter open() throws IOException {
-    int socket = Calls.check(SOCKETS.socket(AF_NETLINK, SOCK_RAW | Calls.O_CLOEXEC, NETLINK_NETFILTER),
+    int socket = Syscalls.check(SOCKETS.socket(AF_NETLINK, SOCK_RAW | Syscalls.O_CLOEXEC, NETLINK_NETFILTER),
         "open a socket to", "netfilter");
     var netfilter = new Netfilter(socket);
     CLEANER.register(netfilter, () -> SOCKETS.close(socket));
@@ -102,7 +102,7 @@ public final class Netfilter {
    *
    * @param family {@code ip}, {@code ip6} or {@code inet}
    */
-  public Optional<String> chain(String family, String table, String chain) throws IOException {
+  public Optional<String> chainFingerprint(String family, String table, String chain) throws IOException {
     int number = switch (family) {
       case "ip" -> AF_INET;
       case "ip6" -> AF_INET6;
@@ -123,17 +123,17 @@ public final class Netfilter {
    * Returns the sizes of a table of iptables-legacy and of its built-in chains, in the namespace of the calling thread;
    * empty if the table is not in use.
    */
-  public static Optional<String> legacyTable(boolean six, String table) throws IOException {
+  public static Optional<String> legacyTableFingerprint(boolean ipv6, String table) throws IOException {
     // Querying a table that is not listed would create it.
-    var names = Path.of("/proc/thread-self/net", six ? "ip6_tables_names" : "ip_tables_names");
+    var names = Path.of("/proc/thread-self/net", ipv6 ? "ip6_tables_names" : "ip_tables_names");
     if (!Files.exists(names) || !Files.readAllLines(names).contains(table)) {
       return Optional.empty();
     }
-    int raw = Calls.check(SOCKETS.socket(six ? AF_INET6 : AF_INET, SOCK_RAW | Calls.O_CLOEXEC, IPPROTO_RAW),
+    int raw = Syscalls.check(SOCKETS.socket(ipv6 ? AF_INET6 : AF_INET, SOCK_RAW | Syscalls.O_CLOEXEC, IPPROTO_RAW),
         "open a socket to", "iptables");
     try {
       var info = Arrays.copyOf(table.getBytes(StandardCharsets.US_ASCII), IPT_GETINFO_BYTES);
-      Calls.check(SOCKETS.getsockopt(raw, six ? IPPROTO_IPV6 : 0, IPT_SO_GET_INFO, info, new int[] {info.length}),
+      Syscalls.check(SOCKETS.getsockopt(raw, ipv6 ? IPPROTO_IPV6 : 0, IPT_SO_GET_INFO, info, new int[] {info.length}),
           "query the table", table);
       return Optional.of(HexFormat.of().formatHex(info));
     } finally {
@@ -154,7 +154,7 @@ public final class Netfilter {
     }
     request.putInt(0, request.position());
     try {
-      Calls.check((int) SOCKETS.send(socket, buffer, request.position(), 0), "send a query to", "netfilter");
+      Syscalls.check((int) SOCKETS.send(socket, buffer, request.position(), 0), "send a query to", "netfilter");
       return response(dump, wanted);
     } finally {
       Reference.reachabilityFence(this);
@@ -166,14 +166,14 @@ public final class Netfilter {
     var values = new ArrayList<String>();
     var data = ByteBuffer.wrap(buffer).order(ByteOrder.nativeOrder());
     while (true) {
-      int end = Calls.check((int) SOCKETS.recv(socket, buffer, buffer.length, MSG_DONTWAIT), "query", "netfilter");
+      int end = Syscalls.check((int) SOCKETS.recv(socket, buffer, buffer.length, MSG_DONTWAIT), "query", "netfilter");
       for (int at = 0; at < end; at += aligned(data.getInt(at))) {
         if (data.getInt(at + Long.BYTES) != sequence) {
           continue; // the rest of a response that failed
         }
         int type = data.getShort(at + Integer.BYTES);
-        if (type == NLMSG_ERROR && -data.getInt(at + HEADER_BYTES) != Calls.ENOENT) {
-          throw Calls.failure(-data.getInt(at + HEADER_BYTES), "query", "netfilter");
+        if (type == NLMSG_ERROR && -data.getInt(at + HEADER_BYTES) != Syscalls.ENOENT) {
+          throw Syscalls.failure(-data.getInt(at + HEADER_BYTES), "query", "netfilter");
         }
         if (type == NLMSG_ERROR || type == NLMSG_DONE) {
           return values;

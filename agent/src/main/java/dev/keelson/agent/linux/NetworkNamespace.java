@@ -14,7 +14,7 @@ import jnr.ffi.LibraryLoader;
  */
 public final class NetworkNamespace implements AutoCloseable {
   private static final int CLONE_NEWNET = 0x4000_0000;
-  private static final String OF_THREAD = "/proc/thread-self/ns/net";
+  private static final String THREAD_NAMESPACE = "/proc/thread-self/ns/net";
   private static final Namespaces NAMESPACES = LibraryLoader.create(Namespaces.class).load("c");
 
   private final int file;
@@ -36,18 +36,18 @@ public final class NetworkNamespace implements AutoCloseable {
   }
 
   public static NetworkNamespace create() throws IOException {
-    var library = Calls.LIBC; // loaded by this thread, because loading may start others
+    var library = Syscalls.LIBC; // loaded by this thread, because loading may start others
     return onOwnThread(() -> {
-      Calls.check(NAMESPACES.unshare(CLONE_NEWNET), "create", "a network namespace");
-      var path = (OF_THREAD + "\0").getBytes(StandardCharsets.US_ASCII);
-      return new NetworkNamespace(Calls.check(library.open(path, Calls.O_CLOEXEC, 0), "open", OF_THREAD));
+      Syscalls.check(NAMESPACES.unshare(CLONE_NEWNET), "create", "a network namespace");
+      var path = (THREAD_NAMESPACE + "\0").getBytes(StandardCharsets.US_ASCII);
+      return new NetworkNamespace(Syscalls.check(library.open(path, Syscalls.O_CLOEXEC, 0), "open", THREAD_NAMESPACE));
     });
   }
 
   /** Opens an existing namespace, such as {@code /run/netns/NAME}. */
   public static NetworkNamespace open(Path path) throws IOException {
     return new NetworkNamespace(
-        Calls.check(Calls.LIBC.open(RawPath.of(path).terminated(), Calls.O_CLOEXEC, 0), "open", path));
+        Syscalls.check(Syscalls.LIBC.open(RawPath.of(path).terminated(), Syscalls.O_CLOEXEC, 0), "open", path));
   }
 
   /** Returns a path by which other programs, such as {@code ip} and {@code nsenter}, can name the namespace. */
@@ -56,9 +56,9 @@ public final class NetworkNamespace implements AutoCloseable {
   }
 
   /** Runs the work in this namespace. A socket opened there stays in it, whichever thread uses it later. */
-  public <T> T inside(Work<T> work) throws IOException {
+  public <T> T runInside(Work<T> work) throws IOException {
     return onOwnThread(() -> {
-      Calls.check(NAMESPACES.setns(file, CLONE_NEWNET), "enter", "a network namespace");
+      Syscalls.check(NAMESPACES.setns(file, CLONE_NEWNET), "enter", "a network namespace");
       return work.run();
     });
   }
@@ -77,9 +77,9 @@ public final class NetworkNamespace implements AutoCloseable {
       // Join the thread, not the future: waking a virtual thread could start a carrier thread in the namespace.
       thread.join();
       return result.join();
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted", ending);
+      throw new IOException("interrupted", interrupted);
     } catch (CompletionException failed) {
       throw failed.getCause() instanceof IOException cause ? cause : new IOException(failed.getCause());
     }
@@ -87,6 +87,6 @@ public final class NetworkNamespace implements AutoCloseable {
 
   @Override
   public void close() {
-    int _ = Calls.LIBC.close(file);
+    int _ = Syscalls.LIBC.close(file);
   }
 }

@@ -25,17 +25,17 @@ public final class OpenDirectory implements Closeable {
 
   private final int descriptor;
   private final FileStatus status;
-  private final Entries entries;
+  private final DirectoryReader entries;
 
   private OpenDirectory(int descriptor) throws IOException {
     try {
       this.status = statusOf(descriptor);
     } catch (IOException failed) {
-      Calls.LIBC.close(descriptor);
+      Syscalls.LIBC.close(descriptor);
       throw failed;
     }
     this.descriptor = descriptor;
-    this.entries = new Entries(descriptor);
+    this.entries = new DirectoryReader(descriptor);
   }
 
   private static FileStatus statusOf(int descriptor) throws IOException {
@@ -48,10 +48,10 @@ public final class OpenDirectory implements Closeable {
    * @throws NoSuchFileException if nothing is there
    */
   public static OpenDirectory open(Path path) throws IOException {
-    int opened = Calls.LIBC.open(RawPath.of(path).terminated(), O_DIRECTORY | Calls.O_CLOEXEC, 0);
+    int opened = Syscalls.LIBC.open(RawPath.of(path).terminated(), O_DIRECTORY | Syscalls.O_CLOEXEC, 0);
     if (opened < 0) {
-      int errno = Calls.errno();
-      throw errno == Calls.ENOENT ? new NoSuchFileException(path.toString()) : Calls.failure(errno, "open", path);
+      int errno = Syscalls.errno();
+      throw errno == Syscalls.ENOENT ? new NoSuchFileException(path.toString()) : Syscalls.failure(errno, "open", path);
     }
     return new OpenDirectory(opened);
   }
@@ -66,7 +66,7 @@ public final class OpenDirectory implements Closeable {
     return FileStatus.read(descriptor, name).filter(found -> found.mount() == status.mount());
   }
 
-  Entries entries() {
+  DirectoryReader entries() {
     return entries;
   }
 
@@ -86,11 +86,11 @@ public final class OpenDirectory implements Closeable {
 
   /** Returns -1 if the name is gone, or is not what the flags ask for. */
   private int openAt(RawPath name, int flags) throws LinuxFailure {
-    int opened = Calls.LIBC.openat(descriptor, name.terminated(), flags | O_NOFOLLOW | Calls.O_CLOEXEC, 0);
+    int opened = Syscalls.LIBC.openat(descriptor, name.terminated(), flags | O_NOFOLLOW | Syscalls.O_CLOEXEC, 0);
     if (opened < 0) {
-      int errno = Calls.errno();
-      if (errno != Calls.ENOENT && errno != Calls.ENOTDIR && errno != Calls.ELOOP) {
-        throw Calls.failure(errno, "open", name);
+      int errno = Syscalls.errno();
+      if (errno != Syscalls.ENOENT && errno != Syscalls.ENOTDIR && errno != Syscalls.ELOOP) {
+        throw Syscalls.failure(errno, "open", name);
       }
     }
     return opened;
@@ -98,17 +98,17 @@ public final class OpenDirectory implements Closeable {
 
   /** Creates a directory with exactly these permissions, unless the name is taken. */
   public void makeDirectory(RawPath name, int permissions) throws IOException {
-    if (Calls.LIBC.mkdirat(descriptor, name.terminated(), permissions) < 0) {
-      int errno = Calls.errno();
-      if (errno == Calls.EEXIST) {
+    if (Syscalls.LIBC.mkdirat(descriptor, name.terminated(), permissions) < 0) {
+      int errno = Syscalls.errno();
+      if (errno == Syscalls.EEXIST) {
         return;
       }
-      throw Calls.failure(errno, "create", name);
+      throw Syscalls.failure(errno, "create", name);
     }
-    var made = enter(name);
-    if (made.isPresent()) {
-      try (var directory = made.get()) {
-        Calls.check(Calls.LIBC.fchmod(directory.descriptor, permissions), "change the mode of", name);
+    var created = enter(name);
+    if (created.isPresent()) {
+      try (var directory = created.get()) {
+        Syscalls.check(Syscalls.LIBC.fchmod(directory.descriptor, permissions), "change the mode of", name);
       }
     }
   }
@@ -118,7 +118,7 @@ public final class OpenDirectory implements Closeable {
    * changes reach the file whose status was read, even if the name is replaced in between.
    */
   public void changeGroup(RawPath name, int group, ToIntFunction<FileStatus> permissions) throws IOException {
-    int file = openAt(name, Calls.O_PATH);
+    int file = openAt(name, Syscalls.O_PATH);
     if (file < 0) {
       return;
     }
@@ -127,26 +127,27 @@ public final class OpenDirectory implements Closeable {
       if (found.mount() != status.mount()) {
         return;
       }
-      Calls.check(Calls.LIBC.fchownat(file, RawPath.EMPTY.terminated(), SAME_USER, group, FileStatus.AT_EMPTY_PATH),
+      Syscalls.check(Syscalls.LIBC.fchownat(file, RawPath.EMPTY.terminated(), SAME_USER, group,
+          FileStatus.AT_EMPTY_PATH),
           "change the group of", name);
       if (!found.isLink()) { // fchmod(2) refuses a descriptor that was opened with O_PATH
-        Calls.check(Calls.LIBC.chmod("/proc/self/fd/" + file, permissions.applyAsInt(found)), "change the mode of",
-            name);
+        Syscalls.check(Syscalls.LIBC.chmod("/proc/self/fd/" + file, permissions.applyAsInt(found)),
+            "change the mode of", name);
       }
     } finally {
-      Calls.LIBC.close(file);
+      Syscalls.LIBC.close(file);
     }
   }
 
   /** Sets a file's atime and ctime to now, and returns its status; empty if it is gone, immutable or append-only. */
   public Optional<FileStatus> touch(RawPath name) throws IOException {
     long[] times = {0, UTIME_NOW, 0, UTIME_OMIT};
-    if (Calls.LIBC.utimensat(descriptor, name.terminated(), times, FileStatus.AT_SYMLINK_NOFOLLOW) < 0) {
-      int errno = Calls.errno();
-      if (errno == Calls.ENOENT || errno == Calls.EPERM) {
+    if (Syscalls.LIBC.utimensat(descriptor, name.terminated(), times, FileStatus.AT_SYMLINK_NOFOLLOW) < 0) {
+      int errno = Syscalls.errno();
+      if (errno == Syscalls.ENOENT || errno == Syscalls.EPERM) {
         return Optional.empty();
       }
-      throw Calls.failure(errno, "set the access time of", name);
+      throw Syscalls.failure(errno, "set the access time of", name);
     }
     return status(name);
   }
@@ -154,26 +155,26 @@ public final class OpenDirectory implements Closeable {
   /** Deletes anything but a directory with entries; returns whether the name is gone. */
   boolean delete(RawPath name) throws LinuxFailure {
     int errno = unlink(name, 0);
-    if (errno == Calls.EISDIR) {
+    if (errno == Syscalls.EISDIR) {
       errno = unlink(name, AT_REMOVEDIR);
     }
-    if (errno != 0 && errno != Calls.ENOENT && errno != Calls.ENOTEMPTY) {
-      throw Calls.failure(errno, "delete", name);
+    if (errno != 0 && errno != Syscalls.ENOENT && errno != Syscalls.ENOTEMPTY) {
+      throw Syscalls.failure(errno, "delete", name);
     }
-    return errno != Calls.ENOTEMPTY;
+    return errno != Syscalls.ENOTEMPTY;
   }
 
   private int unlink(RawPath name, int flags) {
-    return Calls.LIBC.unlinkat(descriptor, name.terminated(), flags) < 0 ? Calls.errno() : 0;
+    return Syscalls.LIBC.unlinkat(descriptor, name.terminated(), flags) < 0 ? Syscalls.errno() : 0;
   }
 
   void move(RawPath name, OpenDirectory target, RawPath newName) throws LinuxFailure {
-    Calls.check(Calls.LIBC.renameat(descriptor, name.terminated(), target.descriptor, newName.terminated()), "move",
-        name);
+    Syscalls.check(Syscalls.LIBC.renameat(descriptor, name.terminated(), target.descriptor, newName.terminated()),
+        "move", name);
   }
 
   @Override
   public void close() {
-    Calls.LIBC.close(descriptor);
+    Syscalls.LIBC.close(descriptor);
   }
 }

@@ -28,20 +28,20 @@ public final class OwnedFiles {
   }
 
   /** Returns the path as it appears in the mount table: links are resolved, except in its last name. */
-  public static Path located(Path path) throws IOException {
+  public static Path resolveParent(Path path) throws IOException {
     var parent = path.toAbsolutePath().getParent();
     return parent != null && Files.exists(parent) ? parent.toRealPath().resolve(path.getFileName()) : path;
   }
 
   /** Deletes a file or a tree. Mount points stay with their content and the directories that lead to them. */
   public void delete(Path path) throws IOException {
-    var top = located(path);
+    var top = resolveParent(path);
     delete(top, linux.mounts().stream().map(Mount::target).filter(target -> target.startsWith(top)).toList());
   }
 
   private static void delete(Path path, List<Path> mounts) throws IOException {
     if (mounts.stream().noneMatch(target -> target.startsWith(path))) {
-      Removal.tree(path);
+      Removal.deleteTree(path);
     } else if (!mounts.contains(path) && Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
       for (var entry : entries(path)) {
         delete(entry, mounts);
@@ -53,7 +53,7 @@ public final class OwnedFiles {
    * Deletes the accepted entries of a directory, which may be a mount point or a link, and then the directory if it
    * is neither and has become empty.
    */
-  public void empty(Path directory, Predicate<Path> owned) throws IOException {
+  public void deleteEntries(Path directory, Predicate<Path> owned) throws IOException {
     for (var entry : entries(directory)) {
       if (owned.test(entry) && !entry.endsWith("lost+found")) {
         delete(entry);
@@ -74,8 +74,8 @@ public final class OwnedFiles {
   }
 
   public boolean isMountPoint(Path path) throws IOException {
-    var located = located(path);
-    return linux.mounts().stream().anyMatch(mount -> mount.target().equals(located));
+    var resolved = resolveParent(path);
+    return linux.mounts().stream().anyMatch(mount -> mount.target().equals(resolved));
   }
 
   /** Unmounts everything below a directory, but not the directory itself. */
@@ -83,7 +83,7 @@ public final class OwnedFiles {
     if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
       return;
     }
-    var top = located(directory);
+    var top = resolveParent(directory);
     // A mount that is covered by another one can be reached only in a later round.
     for (var below = outermost(top); !below.isEmpty(); below = outermost(top)) {
       for (var target : below) {

@@ -12,21 +12,21 @@ public final class PageCache {
   /** Advises the kernel to drop the file's clean pages, so that the next read comes from the disk. */
   public static void drop(Path path) throws IOException {
     int file = open(path);
-    int _ = Calls.LIBC.posix_fadvise(file, 0, 0, POSIX_FADV_DONTNEED);
-    int _ = Calls.LIBC.close(file);
+    int _ = Syscalls.LIBC.posix_fadvise(file, 0, 0, POSIX_FADV_DONTNEED);
+    int _ = Syscalls.LIBC.close(file);
   }
 
   /** Returns when all data of the file system with this file is on its disk. */
   public static void syncFileSystem(Path path) throws IOException {
     int file = open(path);
     try {
-      Calls.check(Calls.LIBC.syncfs(file), "sync the file system of", path);
+      Syscalls.check(Syscalls.LIBC.syncfs(file), "sync the file system of", path);
     } finally {
-      int _ = Calls.LIBC.close(file);
+      int _ = Syscalls.LIBC.close(file);
     }
   }
 
   private static int open(Path path) throws IOException {
-    return Calls.check(Calls.LIBC.open(RawPath.of(path).terminated(), Calls.O_CLOEXEC, 0), "open", path);
+    return Syscalls.check(Syscalls.LIBC.open(RawPath.of(path).terminated(), Syscalls.O_CLOEXEC, 0), "open", path);
   }
 }

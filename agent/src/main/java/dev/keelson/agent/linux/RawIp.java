@@ -21,12 +21,12 @@ public final class RawIp {
 
   /** Sends in the calling thread's network namespace. The kernel fills in the checksum of an IPv4 header. */
   public static void send(InetAddress destination, byte[] packet) throws IOException {
-    boolean four = destination instanceof Inet4Address;
-    int family = four ? AF_INET : AF_INET6;
-    int file = LIBC.socket(family, SOCK_RAW | SOCK_NONBLOCK | Calls.O_CLOEXEC, IPPROTO_RAW);
+    boolean ipv4 = destination instanceof Inet4Address;
+    int family = ipv4 ? AF_INET : AF_INET6;
+    int file = LIBC.socket(family, SOCK_RAW | SOCK_NONBLOCK | Syscalls.O_CLOEXEC, IPPROTO_RAW);
     check(file, "cannot open a raw IP socket");
     try {
-      var address = struct(SOCKADDR_IN6_BYTES).putShort((short) family).put(four ? 4 : 8, destination.getAddress())
+      var address = struct(SOCKADDR_IN6_BYTES).putShort((short) family).put(ipv4 ? 4 : 8, destination.getAddress())
           .array();
       check(LIBC.sendto(file, packet, packet.length, 0, address, address.length),
           "cannot send a packet to " + destination.getHostAddress());

@@ -24,7 +24,7 @@ public final class Removal {
   }
 
   /** Deletes a file, or a directory with its content. Does nothing if it does not exist. */
-  public static void tree(Path path) throws IOException {
+  public static void deleteTree(Path path) throws IOException {
     var name = RawPath.of(Objects.requireNonNull(path.getFileName()));
     try (var parent = OpenDirectory.open(Objects.requireNonNull(path.toAbsolutePath().getParent()))) {
       for (int i = 0; !parent.delete(name); i++) {
@@ -34,7 +34,7 @@ public final class Removal {
         var directory = parent.enter(name);
         if (directory.isPresent()) {
           try (var top = directory.get()) {
-            new Removal(top).emptyTop();
+            new Removal(top).deleteTopContent();
           }
         }
       }
@@ -45,16 +45,16 @@ public final class Removal {
     }
   }
 
-  private void emptyTop() throws IOException {
+  private void deleteTopContent() throws IOException {
     long before;
     do {
       before = moved;
       top.entries().seek(0);
-      empty(top, 1);
+      deleteContent(top, 1);
     } while (moved > before);
   }
 
-  private void empty(OpenDirectory directory, int level) throws IOException {
+  private void deleteContent(OpenDirectory directory, int level) throws IOException {
     for (var name = directory.entries().next(); name != null; name = directory.entries().next()) {
       if (directory.delete(name)) {
         continue;
@@ -66,7 +66,7 @@ public final class Removal {
       var child = directory.enter(name);
       if (child.isPresent()) {
         try (var entered = child.get()) {
-          empty(entered, level + 1);
+          deleteContent(entered, level + 1);
         }
         directory.delete(name);
       }

@@ -18,7 +18,7 @@ final class Umount {
   private Umount() {}
 
   /** Returns false if {@code umount} is missing or fails, as it does for a path with invalid encoding. */
-  static boolean lazily(Path target, Linux linux) throws IOException {
+  static boolean unmountLazily(Path target, Linux linux) throws IOException {
     long before = count(target, linux);
     Process process;
     try {
@@ -31,12 +31,12 @@ final class Umount {
     try {
       for (long i = 0; i < TIMEOUT.dividedBy(POLL); i++) {
         boolean exited = process.waitFor(POLL);
-        boolean gone = count(target, linux) < before;
-        if (exited || gone) {
-          return gone;
+        boolean unmounted = count(target, linux) < before;
+        if (exited || unmounted) {
+          return unmounted;
         }
       }
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while unmounting " + target);
     }

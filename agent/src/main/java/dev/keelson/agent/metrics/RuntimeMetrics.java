@@ -12,9 +12,11 @@ import java.util.function.Supplier;
 public final class RuntimeMetrics {
   private static final String TYPE = "operation_type";
 
-  private final Counts calls = new Counts("kubelet_runtime_operations_total", "Calls to the container runtime.", TYPE);
-  private final Counts errors =
-      new Counts("kubelet_runtime_operations_errors_total", "Calls to the container runtime that failed.", TYPE);
+  private final LabelledCounter calls = new LabelledCounter("kubelet_runtime_operations_total",
+      "Calls to the container runtime.", TYPE);
+  private final LabelledCounter errors =
+      new LabelledCounter("kubelet_runtime_operations_errors_total", "Calls to the container runtime that failed.",
+          TYPE);
   private final Timer durations = new Timer("kubelet_runtime_operations_duration_seconds",
       "Duration of calls to the container runtime.", Timer.exponential(0.005, 2.5, 14), TYPE);
   private final Map<String, String> operations = new ConcurrentHashMap<>();

@@ -10,7 +10,8 @@ import java.util.stream.DoubleStream;
 /** A histogram of durations with labels. Thread-safe. */
 public final class Timer {
   /** The default buckets of Prometheus' clients, in seconds. */
-  public static final List<Double> USUAL = List.of(0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0);
+  public static final List<Double> DEFAULT_BUCKETS = List.of(0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0,
+      10.0);
 
   private final String name;
   private final String help;

@@ -71,7 +71,7 @@ public final class AddressDetection implements AutoCloseable {
     AddressDetection found = Wait.forever().every(POLL).on(clock)
         .untilPresent(() -> chooseOrWarn(routing, waitedBefore.plus(POLL.multipliedBy(polls.getAndIncrement()))))
         .orElseThrow();
-    record(marker, found.provisional && routing.towardsServer().isEmpty());
+    writeMarker(marker, found.provisional && routing.towardsServer().isEmpty());
     return found;
   }
 
@@ -85,7 +85,7 @@ public final class AddressDetection implements AutoCloseable {
   }
 
   /** Only logs a failure, because the agent must also start on a full disk. */
-  private static void record(Path marker, boolean isFallback) {
+  private static void writeMarker(Path marker, boolean isFallback) {
     try {
       if (isFallback) {
         Files.write(marker, new byte[0]);
@@ -98,9 +98,9 @@ public final class AddressDetection implements AutoCloseable {
   }
 
   static Optional<AddressDetection> choose(Routing routing, Duration waited) {
-    var usual = routing.ipv4Default();
-    if (usual.isPresent()) {
-      return Optional.of(new AddressDetection(routing, usual.get(), false));
+    var ipv4 = routing.ipv4Default();
+    if (ipv4.isPresent()) {
+      return Optional.of(new AddressDetection(routing, ipv4.get(), false));
     }
     var other = routing.towardsServer();
     if (other.isEmpty() && routing.isServerOnLoopback() && waited.compareTo(IPV4_WAIT) >= 0) {
@@ -122,17 +122,17 @@ public final class AddressDetection implements AutoCloseable {
 
   void watch(Consumer<String> outdated, Workers workers) {
     watcher = Optional.of(workers.named("node address").dieOnFailure().firstAfter(PERIOD).start(() -> {
-      var reason = change();
+      var reason = changeReason();
       reason.ifPresent(outdated);
       return reason.isPresent() ? Next.done() : Next.after(PERIOD);
     }));
   }
 
   /** Returns why the address must change. A lost address without a replacement is kept: it usually comes back. */
-  Optional<String> change() {
-    var usual = routing.ipv4Default();
-    var next = provisional && usual.isPresent() ? usual
-        : usual.equals(Optional.of(address)) || routing.has(address) ? Optional.<String>empty()
+  Optional<String> changeReason() {
+    var ipv4 = routing.ipv4Default();
+    var next = provisional && ipv4.isPresent() ? ipv4
+        : ipv4.equals(Optional.of(address)) || routing.has(address) ? Optional.<String>empty()
         : choose(routing, Duration.ZERO).map(AddressDetection::address).or(this::sameFamily);
     return next.filter(found -> !found.equals(address)).map(found -> "the machine's address has changed from "
         + address + " to " + found + "; the agent exits and will use the new address when it restarts; pods keep"

@@ -16,7 +16,7 @@ final class ConditionTimes {
   private record State(String status, Instant since) {}
 
   /** Adopts the transition times that are stored in the Node. */
-  void recall(List<NodeCondition> conditions) {
+  void restore(List<NodeCondition> conditions) {
     for (var condition : conditions) {
       try {
         var since = Times.parse(condition.lastTransitionTimeText());
@@ -28,7 +28,7 @@ final class ConditionTimes {
   }
 
   /** Records the current conditions, and returns those whose status has changed. */
-  List<Condition> note(List<Condition> conditions, Instant now) {
+  List<Condition> update(List<Condition> conditions, Instant now) {
     return conditions.stream().filter(condition -> {
       var before = states.get(condition.type());
       boolean changed = before == null || !before.status().equals(condition.status());
@@ -39,16 +39,16 @@ final class ConditionTimes {
     }).toList();
   }
 
-  /** Converts conditions to their API form, with timestamps. Call {@link #note} first. */
-  List<NodeCondition> written(List<Condition> conditions, Instant now) {
-    var written = new ArrayList<NodeCondition>();
+  /** Converts conditions to their API form, with timestamps. Call {@link #update} first. */
+  List<NodeCondition> toApi(List<Condition> conditions, Instant now) {
+    var result = new ArrayList<NodeCondition>();
     for (var condition : conditions) {
       var state = states.get(condition.type());
       var since = state == null ? now : state.since();
-      written.add(NodeCondition.empty().setType(condition.type()).setStatus(condition.status())
+      result.add(NodeCondition.empty().setType(condition.type()).setStatus(condition.status())
           .setLastHeartbeatTime(now).setLastTransitionTime(since)
           .setReason(condition.reason()).setMessage(condition.message()));
     }
-    return written;
+    return result;
   }
 }

@@ -6,7 +6,7 @@ import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Unreachable;
-import dev.keelson.orchestrator.client.liveness.HeartbeatPace;
+import dev.keelson.orchestrator.client.liveness.HeartbeatSchedule;
 import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.status.Refusal;
@@ -137,7 +137,7 @@ public final class Heartbeats implements AutoCloseable {
     }
     boolean first = !keeper.isRegistered();
     try {
-      var pace = new HeartbeatPace(Math.max(keepers.size(), clusterNodes.get()));
+      var pace = new HeartbeatSchedule(Math.max(keepers.size(), clusterNodes.get()));
       keeper.reportDue(pace);
       due.forget(name);
       // In a small cluster, the first period differs between nodes, as with kubelets.

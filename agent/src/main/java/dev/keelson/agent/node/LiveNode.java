@@ -57,6 +57,6 @@ public record LiveNode(
   /** Returns a node that runs nothing and is always healthy. */
   static LiveNode hollow(NodeInfo info) {
     return new LiveNode(
-        info, info.capacity(), MachineIds.ofName(info.name()), NO_PORT, NodeHealth.WELL, EventRecorder.NONE);
+        info, info.capacity(), MachineIds.ofName(info.name()), NO_PORT, NodeHealth.HEALTHY, EventRecorder.NONE);
   }
 }

@@ -8,19 +8,19 @@ import java.util.List;
 /** Records the events of a node, with kubelet's reasons and messages. */
 public final class NodeEvents {
   private final LiveNode live;
-  private final Node about;
+  private final Node involved;
 
   NodeEvents(LiveNode live) {
     this.live = live;
-    this.about = reference(live.info().name());
+    this.involved = reference(live.info().name());
   }
 
   /** Returns the object that the events of a node are about. */
   public static Node reference(String name) {
-    var about = Node.create();
+    var involved = Node.create();
     // Kubectl looks for a node's events by this uid.
-    about.editMetadata().setName(name).setUid(name);
-    return about;
+    involved.editMetadata().setName(name).setUid(name);
+    return involved;
   }
 
   void starting() {
@@ -30,7 +30,7 @@ public final class NodeEvents {
 
   void rebooted() {
     var text = "Node " + live.info().name() + " has been rebooted, boot id: " + live.ids().boot();
-    live.events().record(about, EventType.WARNING, "Rebooted", text);
+    live.events().record(involved, EventType.WARNING, "Rebooted", text);
   }
 
   void changed(List<Condition> conditions) {
@@ -44,6 +44,6 @@ public final class NodeEvents {
   }
 
   private void normal(String reason, String message) {
-    live.events().record(about, EventType.NORMAL, reason, message);
+    live.events().record(involved, EventType.NORMAL, reason, message);
   }
 }

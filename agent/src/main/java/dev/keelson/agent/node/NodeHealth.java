@@ -7,7 +7,7 @@ import java.util.Set;
 /** Supplies a node's health and images. Heartbeat workers call it every few seconds, so it must not block. */
 public interface NodeHealth {
   /** A node without problems and without images. */
-  NodeHealth WELL = new NodeHealth() {
+  NodeHealth HEALTHY = new NodeHealth() {
     @Override
     public List<String> problems() {
       return List.of();

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.join.RestoreNotice;
-import dev.keelson.orchestrator.client.liveness.HeartbeatPace;
+import dev.keelson.orchestrator.client.liveness.HeartbeatSchedule;
 import dev.keelson.orchestrator.object.NodeIps;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Reason;
@@ -36,7 +36,7 @@ final class NodeKeeper {
   static final String LEASE_NAMESPACE = "kube-node-lease";
 
   /** A renewal that is later than this may have been missed by the node controller. */
-  private static final Duration LATE = Duration.ofSeconds(10);
+  private static final Duration RENEWAL_SLACK = Duration.ofSeconds(10);
 
   private final ApiClient client;
   private final LiveNode live;
@@ -44,10 +44,10 @@ final class NodeKeeper {
   private final ConditionTimes times = new ConditionTimes();
   private final NodeEvents events;
   private final Registration registration;
-  private final Incumbent incumbent;
+  private final DuplicateNodeCheck duplicateCheck;
   private final LeaseWriter writer;
   private Optional<Lease> lease = Optional.empty();
-  private volatile HeartbeatPace pace = HeartbeatPace.SMALL;
+  private volatile HeartbeatSchedule pace = HeartbeatSchedule.SMALL;
   /** Whether an informer has seen a change of the Node since it was last read. */
   private volatile boolean changed;
   private volatile boolean present;
@@ -62,9 +62,9 @@ final class NodeKeeper {
   /** Whether the last comparison with the Node has succeeded, and the devices that it was made with. */
   private boolean compared;
   private Map<String, DeviceCount> devices = Map.of();
-  private Instant renewed = Instant.EPOCH;
-  private Instant reported = Instant.EPOCH;
-  private Optional<NodeReading> newest = Optional.empty();
+  private Instant lastRenewal = Instant.EPOCH;
+  private Instant lastReport = Instant.EPOCH;
+  private Optional<NodeReading> lastReading = Optional.empty();
 
   NodeKeeper(ApiClient client, LiveNode live, Registration registration, LeaseWriter writer, InstantSource clock) {
     this.writer = writer;
@@ -73,7 +73,7 @@ final class NodeKeeper {
     this.live = live;
     this.clock = clock;
     this.events = new NodeEvents(live);
-    this.incumbent = new Incumbent(client, live, clock);
+    this.duplicateCheck = new DuplicateNodeCheck(client, live, clock);
   }
 
   /** Whether all of {@link #reportDue} has succeeded once. */
@@ -83,7 +83,7 @@ final class NodeKeeper {
 
   /** Whether the keeper waits to see if another machine runs as this node. */
   boolean isWaiting() {
-    return incumbent.isUndecided();
+    return duplicateCheck.isUndecided();
   }
 
   /** Records that the Node has changed. Thread-safe. */
@@ -92,11 +92,11 @@ final class NodeKeeper {
   }
 
   /** Registers the node, renews its lease and writes its status, as far as each is due. */
-  void reportDue(HeartbeatPace current) {
+  void reportDue(HeartbeatSchedule current) {
     pace = current;
     if (uid.isEmpty()) {
       if (registration.isRemoved() || (!live.isHollow()
-          && client.find(Node.TYPE, ObjectKey.of(live.info().name())).filter(this::yields).isPresent())) {
+          && client.find(Node.TYPE, ObjectKey.of(live.info().name())).filter(this::isHeldByOther).isPresent())) {
         return;
       }
       register();
@@ -115,22 +115,23 @@ final class NodeKeeper {
       throw refused;
     }
     renew(registered && pace.isLarge());
-    renewed = clock.instant();
+    lastRenewal = clock.instant();
     registered = true;
   }
 
   /** Whether another machine runs as this node, or may do so. This agent then writes nothing. */
-  private boolean yields(Node node) {
-    if (!incumbent.isForeign(node) || isTakingOver || (uid.isEmpty() && incumbent.isRebooted(node, registration))) {
-      incumbent.cancel();
+  private boolean isHeldByOther(Node node) {
+    if (!duplicateCheck.isForeign(node) || isTakingOver
+        || (uid.isEmpty() && duplicateCheck.isRebooted(node, registration))) {
+      duplicateCheck.cancel();
       return false;
     }
     present = false;
-    var verdict = incumbent.check(node, pace);
-    if (verdict == Incumbent.Verdict.ALIVE) {
+    var verdict = duplicateCheck.check(node, pace);
+    if (verdict == DuplicateNodeCheck.Verdict.ALIVE) {
       registration.duplicated(node.name(), NodeIps.internal(node).stream().map(IpSyntax::text).findFirst().orElse(""));
     }
-    isTakingOver = verdict == Incumbent.Verdict.NONE;
+    isTakingOver = verdict == DuplicateNodeCheck.Verdict.NONE;
     return !isTakingOver;
   }
 
@@ -138,12 +139,12 @@ final class NodeKeeper {
   private void register() {
     var now = clock.instant();
     var nodeReading = NodeReading.of(live.vitals());
-    times.note(nodeReading.conditions(), now);
+    times.update(nodeReading.conditions(), now);
     Node node;
     try {
       node = client.create(Node.TYPE, "", NodeReport.node(live, status(nodeReading, now)));
-      reported = now;
-      newest = Optional.of(nodeReading);
+      lastReport = now;
+      lastReading = Optional.of(nodeReading);
       events.starting();
       events.changed(nodeReading.conditions());
     } catch (Refusal refused) {
@@ -199,14 +200,15 @@ final class NodeKeeper {
   private boolean report() {
     var now = clock.instant();
     var nodeReading = NodeReading.of(live.vitals());
-    boolean due = newest.filter(nodeReading::equals).isEmpty() || !now.isBefore(reported.plus(pace.statusPeriod()));
+    boolean due = lastReading.filter(nodeReading::equals).isEmpty()
+        || !now.isBefore(lastReport.plus(pace.statusPeriod()));
     if (!due && !mayDiffer(now)) {
       return true;
     }
     changed = false;
     compared = false;
     devices = Map.copyOf(live.devices().get());
-    var node = find().filter(found -> !yields(found));
+    var node = find().filter(found -> !isHeldByOther(found));
     node.map(Node::status).filter(stored -> due || isTakingOver || differs(stored, nodeReading))
         .ifPresent(stored -> write(stored, nodeReading, now));
     node.filter(RestoreNotice::isUnclaimed).ifPresent(_ -> new RestoreNotice(client).claim(live.info().name()));
@@ -216,7 +218,7 @@ final class NodeKeeper {
 
   /** Whether to read the Node. Reading at each heartbeat doubles the requests, so large clusters need a reason. */
   private boolean mayDiffer(Instant now) {
-    boolean late = !now.isBefore(renewed.plus(pace.period()).plus(LATE));
+    boolean late = !now.isBefore(lastRenewal.plus(pace.period()).plus(RENEWAL_SLACK));
     return late || (!live.isHollow()
         && (!pace.isLarge() || changed || !compared || !live.devices().get().equals(devices)));
   }
@@ -254,8 +256,8 @@ final class NodeKeeper {
   }
 
   private void write(NodeStatus stored, NodeReading nodeReading, Instant now) {
-    times.recall(stored.conditions());
-    var transitions = times.note(nodeReading.conditions(), now);
+    times.restore(stored.conditions());
+    var transitions = times.update(nodeReading.conditions(), now);
     var status = status(nodeReading, now);
     // Merged by their type, addresses of two IP families would become one.
     status.editAddresses().add(NodeAddress.of(JsonNodeFactory.instance.objectNode().put("$patch", "replace")));
@@ -268,12 +270,12 @@ final class NodeKeeper {
     client.patch(Node.TYPE, ObjectKey.of(live.info().name()), Patch.strategic(body).status());
     isTakingOver = false;
     events.changed(transitions);
-    reported = now;
-    newest = Optional.of(nodeReading);
+    lastReport = now;
+    lastReading = Optional.of(nodeReading);
   }
 
   private NodeStatus status(NodeReading nodeReading, Instant now) {
-    return NodeReport.status(live, nodeReading.images(), times.written(nodeReading.conditions(), now));
+    return NodeReport.status(live, nodeReading.images(), times.toApi(nodeReading.conditions(), now));
   }
 
   /** Renews the lease without waiting for a status report, which a webhook or a disk may hold up. Thread-safe. */
@@ -288,12 +290,12 @@ final class NodeKeeper {
     try {
       var next = lease.isPresent() ? lease.get() : client.get(
           Lease.TYPE, new ObjectKey(LEASE_NAMESPACE, live.info().name()));
-      lease = Optional.of(writer.write(held(next), renewal ->
+      lease = Optional.of(writer.write(withRenewal(next), renewal ->
           inBatch ? client.updateInBatch(Lease.TYPE, renewal) : client.update(Lease.TYPE, renewal)));
     } catch (Refusal refused) {
       lease = Optional.empty();
       if (refused.reason() == Reason.NOT_FOUND) {
-        lease = Optional.of(writer.write(fresh(), first -> client.create(Lease.TYPE, LEASE_NAMESPACE, first)));
+        lease = Optional.of(writer.write(newLease(), first -> client.create(Lease.TYPE, LEASE_NAMESPACE, first)));
       } else if (refused.reason() != Reason.CONFLICT) {
         throw refused;
       } else if (cached) {
@@ -302,15 +304,15 @@ final class NodeKeeper {
     }
   }
 
-  private Lease fresh() {
+  private Lease newLease() {
     var name = live.info().name();
-    var made = Lease.empty();
-    made.editMetadata().setName(name).setNamespace(LEASE_NAMESPACE).editOwnerReferences()
+    var created = Lease.empty();
+    created.editMetadata().setName(name).setNamespace(LEASE_NAMESPACE).editOwnerReferences()
         .add(OwnerReference.empty().setApiVersion("v1").setKind("Node").setName(name).setUid(uid));
-    return held(made);
+    return withRenewal(created);
   }
 
-  private Lease held(Lease next) {
+  private Lease withRenewal(Lease next) {
     next.editSpec().setHolderIdentity(live.info().name()).setLeaseDurationSeconds(pace.leaseSeconds())
         .setRenewTime(clock.instant());
     if (pace.isLarge() && next.metadata().hasManagedFields()) {

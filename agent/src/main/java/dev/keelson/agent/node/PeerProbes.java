@@ -18,8 +18,8 @@ import java.util.function.Supplier;
  */
 public record PeerProbes(String self, Supplier<List<Node>> nodes,
     BiFunction<InetSocketAddress, Duration, Reachability> kernel, Consumer<Node> suspected) {
-  private static final Duration PROBE = Duration.ofMillis(800);
-  private static final int CONTROLS_MAX = 3;
+  private static final Duration PROBE_TIMEOUT = Duration.ofMillis(800);
+  private static final int REFERENCE_NODES_MAX = 3;
 
   public Reachability probe(String name) {
     var others = nodes.get().stream()
@@ -33,10 +33,10 @@ public record PeerProbes(String self, Supplier<List<Node>> nodes,
   /** Whether no other Ready node responds either, as when a firewall admits only servers to the agents' port. */
   private boolean isIsolated(List<Node> others, String target) {
     return others.stream().filter(node -> !node.name().equals(target) && node.status().isTrue("Ready"))
-        .limit(CONTROLS_MAX).noneMatch(node -> connect(node) == Reachability.ANSWERS);
+        .limit(REFERENCE_NODES_MAX).noneMatch(node -> connect(node) == Reachability.ANSWERS);
   }
 
   private Reachability connect(Node node) {
-    return kernel.apply(Machines.endpoint(node).orElseThrow(), PROBE);
+    return kernel.apply(Machines.endpoint(node).orElseThrow(), PROBE_TIMEOUT);
   }
 }

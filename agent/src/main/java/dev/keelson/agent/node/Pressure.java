@@ -10,15 +10,15 @@ public enum Pressure {
       "KubeletHasSufficientPID", "kubelet has sufficient PID available");
 
   private final String condition;
-  private final String shortReason;
-  private final String shortMessage;
+  private final String pressureReason;
+  private final String pressureMessage;
   private final String enoughReason;
   private final String enoughMessage;
 
-  Pressure(String condition, String shortReason, String shortMessage, String enoughReason, String enoughMessage) {
+  Pressure(String condition, String pressureReason, String pressureMessage, String enoughReason, String enoughMessage) {
     this.condition = condition;
-    this.shortReason = shortReason;
-    this.shortMessage = shortMessage;
+    this.pressureReason = pressureReason;
+    this.pressureMessage = pressureMessage;
     this.enoughReason = enoughReason;
     this.enoughMessage = enoughMessage;
   }
@@ -28,9 +28,9 @@ public enum Pressure {
     return condition;
   }
 
-  Condition condition(boolean isShort) {
-    return isShort
-        ? new Condition(condition, "True", shortReason, shortMessage)
+  Condition condition(boolean underPressure) {
+    return underPressure
+        ? new Condition(condition, "True", pressureReason, pressureMessage)
         : new Condition(condition, "False", enoughReason, enoughMessage);
   }
 }

@@ -82,12 +82,12 @@ public final class StoredRegistration implements Registration {
 
   @Override
   public void duplicated(String node, String address) {
-    write(CLONED_FILE, cloned(node, address));
-    exit.accept(new IOException(cloned(node, address)));
+    write(CLONED_FILE, cloneMessage(node, address));
+    exit.accept(new IOException(cloneMessage(node, address)));
   }
 
   /** Returns the error for a machine that has the credentials of another one, which still runs. */
-  public static String cloned(String name, String address) {
+  public static String cloneMessage(String name, String address) {
     return "another machine is running as " + name + " (" + address + "), so this disk is probably a clone of its"
         + " disk: run \"keelson reset\" here, and join under another name; to replace that machine, turn it off first";
   }

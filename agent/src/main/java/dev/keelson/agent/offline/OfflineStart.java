@@ -30,7 +30,7 @@ public final class OfflineStart implements AutoCloseable {
   private static final Duration PROBE_PAUSE = Duration.ofMillis(500);
 
   private final SavedObjects saved;
-  private final Replay replay = new Replay();
+  private final OfflineSwitch replay = new OfflineSwitch();
   private final Optional<StateWriter> writer;
   private final Worker probe;
   private final CompletableFuture<Void> responded = new CompletableFuture<>();
@@ -40,7 +40,7 @@ public final class OfflineStart implements AutoCloseable {
   private OfflineStart(Optional<StateFile> file, String nodeName, ApiClient api) {
     this.saved = new SavedObjects(nodeName);
     var client = new SavingClient(api, saved, replay);
-    this.writer = file.map(place -> new StateWriter(place, client.saved(), client));
+    this.writer = file.map(stateFile -> new StateWriter(stateFile, client.saved(), client));
     this.probe = Workers.SYSTEM.named("API probe").dieOnFailure().build(() -> probe(api));
   }
 
@@ -89,7 +89,7 @@ public final class OfflineStart implements AutoCloseable {
 
   /** Reads the Node until a server responds, which needs a quorum. */
   private Next probe(ApiClient api) {
-    return replay.current().isDone() || responds(api) ? Next.done() : Next.after(PROBE_PAUSE);
+    return replay.upToDate().isDone() || responds(api) ? Next.done() : Next.after(PROBE_PAUSE);
   }
 
   private boolean responds(ApiClient api) {
@@ -101,7 +101,7 @@ public final class OfflineStart implements AutoCloseable {
       if (refused.reason() == Reason.UNAUTHORIZED) {
         replay.stayOnline();
       }
-      if (refused.reason() != Reason.NOT_FOUND || refused.isOfUnknownResource()) {
+      if (refused.reason() != Reason.NOT_FOUND || refused.isUnknownResource()) {
         return false;
       }
       forgetPods();
@@ -135,7 +135,7 @@ public final class OfflineStart implements AutoCloseable {
     boolean restarted = !saved.knows(SavedKey.OFFLINE) && pods.stream().map(Pod::uid).anyMatch(sandboxed::contains);
     var plan = restarted ? StartPlan.NONE : StartPlan.of(pods, saved::volumeOf);
     if (!plan.started().isEmpty()) {
-      CompletableFuture.anyOf(replay.current(), timeout).join();
+      CompletableFuture.anyOf(replay.upToDate(), timeout).join();
       if (replay.goOffline(new OfflineView(saved, plan, sandboxed))) {
         saved.markOffline();
         return Optional.of(plan.summary());
@@ -157,8 +157,8 @@ public final class OfflineStart implements AutoCloseable {
   }
 
   /** Completes when no informer holds saved objects, or ever will. Until then, the list of pods is incomplete. */
-  public CompletableFuture<Void> current() {
-    return replay.current();
+  public CompletableFuture<Void> upToDate() {
+    return replay.upToDate();
   }
 
   @Override

@@ -33,7 +33,9 @@ final class OfflineView {
   private final SavedObjects saved;
   private final StartPlan plan;
 
-  /** The {@link #instance} of each pod that the reboot killed, by uid. The pod's status still shows it briefly. */
+  /**
+   * The {@link #addressesAndIds} of each pod that the reboot killed, by uid. The pod's status still shows it briefly.
+   */
   private final Map<String, List<String>> lost;
 
   /** @param sandboxed the uids of the pods that have a running sandbox */
@@ -41,10 +43,10 @@ final class OfflineView {
     this.saved = saved;
     this.plan = plan;
     this.lost = saved.pods().stream().filter(pod -> !sandboxed.contains(pod.uid()))
-        .collect(Collectors.toMap(Pod::uid, OfflineView::instance));
+        .collect(Collectors.toMap(Pod::uid, OfflineView::addressesAndIds));
   }
 
-  private static List<String> instance(Pod pod) {
+  private static List<String> addressesAndIds(Pod pod) {
     return Stream.concat(pod.status().podIPs().stream().map(PodIP::ip),
         Containers.statuses(pod.status()).stream().map(ContainerStatus::containerID)).toList();
   }
@@ -88,8 +90,9 @@ final class OfflineView {
   }
 
   private List<Pod> running() {
-    return saved.pods().stream().filter(pod -> !PodPhases.isEnded(pod))
-        .filter(pod -> MirrorPods.isMirror(pod) ? saved.hasReport(pod) : !instance(pod).equals(lost.get(pod.uid())))
+    return saved.pods().stream().filter(pod -> !PodPhases.isTerminal(pod))
+        .filter(pod -> MirrorPods.isMirror(pod) ? saved.hasReport(pod) : !addressesAndIds(pod)
+            .equals(lost.get(pod.uid())))
         .toList();
   }
 

@@ -55,7 +55,7 @@ final class SavedForm {
 
   /** Edits the pod as the API would for this report, but also removes addresses that the pod has released. */
   static void apply(Report report, Pod pod) {
-    if (!MirrorPods.isMirror(pod) && (!report.uid().equals(pod.uid()) || PodPhases.isEnded(pod))) {
+    if (!MirrorPods.isMirror(pod) && (!report.uid().equals(pod.uid()) || PodPhases.isTerminal(pod))) {
       return;
     }
     var status = report.status().copy();

@@ -31,7 +31,7 @@ record SavedKey(String kind, String namespace, String name) {
     return new SavedKey(TokenRequest.TYPE.kind(), podUid, "");
   }
 
-  boolean is(ResourceType type) {
+  boolean hasType(ResourceType type) {
     return kind.equals(type.kind());
   }
 

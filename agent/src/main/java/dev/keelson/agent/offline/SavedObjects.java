@@ -62,7 +62,7 @@ final class SavedObjects {
   /** Replaces all objects of a type with the result of a list request. */
   synchronized void replace(ResourceType type, List<ObjectNode> all) {
     var present = all.stream().map(object -> SavedKey.of(type, ObjectKey.of(object))).collect(Collectors.toSet());
-    listed.keySet().stream().filter(key -> key.is(type) && !present.contains(key)).toList().forEach(this::remove);
+    listed.keySet().stream().filter(key -> key.hasType(type) && !present.contains(key)).toList().forEach(this::remove);
     all.forEach(object -> put(type, object));
     store(SavedKey.listOf(type), NOTHING);
   }
@@ -100,7 +100,7 @@ final class SavedObjects {
       listedBytes -= old.length;
       markChanged();
     }
-    if (key.is(ResourceTypes.PODS)) {
+    if (key.hasType(ResourceTypes.PODS)) {
       references.release(key.object());
       reports.remove(key.object());
     }
@@ -152,7 +152,7 @@ final class SavedObjects {
 
   /** Returns copies, sorted by name. */
   synchronized List<ObjectNode> list(ResourceType type) {
-    return listed.entrySet().stream().filter(entry -> entry.getKey().is(type))
+    return listed.entrySet().stream().filter(entry -> entry.getKey().hasType(type))
         .sorted(Comparator.comparing(entry -> entry.getKey().object()))
         .map(entry -> SavedForm.decode(entry.getValue())).toList();
   }
@@ -168,7 +168,7 @@ final class SavedObjects {
   /** Whether there is anything to start, and everything that the node's network needs. */
   synchronized boolean isUsable() {
     return REQUIRED.stream().map(SavedKey::listOf).allMatch(listed::containsKey) && node().isPresent()
-        && listed.keySet().stream().anyMatch(key -> key.is(ResourceTypes.PODS));
+        && listed.keySet().stream().anyMatch(key -> key.hasType(ResourceTypes.PODS));
   }
 
   synchronized void markChanged() {

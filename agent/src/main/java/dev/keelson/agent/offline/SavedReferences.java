@@ -31,13 +31,13 @@ final class SavedReferences {
   private final Map<ObjectKey, Set<SavedKey>> usedByPod = new HashMap<>();
 
   static boolean isReference(SavedKey key) {
-    return key.isToken() || TYPES.stream().anyMatch(key::is);
+    return key.isToken() || TYPES.stream().anyMatch(key::hasType);
   }
 
   /** Keeps nothing for a pod that could never start without the API. */
   void use(Pod pod) {
     var keys = new HashSet<SavedKey>();
-    if (StartPlan.objection(pod).isEmpty()) {
+    if (StartPlan.reasonToWait(pod).isEmpty()) {
       BiConsumer<ResourceType, String> add =
           (type, name) -> keys.add(new SavedKey(type.kind(), pod.namespace(), name));
       PodReferences.configMaps(pod.spec()).forEach(name -> add.accept(ResourceTypes.CONFIG_MAPS, name));
@@ -78,7 +78,7 @@ final class SavedReferences {
   }
 
   private boolean isUsed(SavedKey key, byte[] value) {
-    if (key.is(ResourceTypes.PERSISTENT_VOLUMES) && value.length > 0) {
+    if (key.hasType(ResourceTypes.PERSISTENT_VOLUMES) && value.length > 0) {
       var claim = PersistentVolume.of(SavedForm.decode(value)).spec().claimRef();
       return isUsed(new SavedKey(PersistentVolumeClaim.TYPE.kind(), claim.namespace(), claim.name()));
     }
@@ -95,7 +95,7 @@ final class SavedReferences {
 
   List<ObjectKey> claims() {
     return usedByPod.values().stream().flatMap(Set::stream)
-        .filter(key -> key.is(ResourceTypes.PERSISTENT_VOLUME_CLAIMS)).map(SavedKey::object).distinct().toList();
+        .filter(key -> key.hasType(ResourceTypes.PERSISTENT_VOLUME_CLAIMS)).map(SavedKey::object).distinct().toList();
   }
 
   /** Forgets what no pod uses any more, and returns the rest. */

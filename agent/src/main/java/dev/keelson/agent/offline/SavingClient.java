@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ChangeEvent;
 import dev.keelson.orchestrator.client.ChangeStream;
 import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.client.ObjectPage;
+import dev.keelson.orchestrator.client.ListResult;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Saves what is read through it, and serves reads from the saved state while the node is offline. Forwards writes. */
-record SavingClient(ApiClient api, SavedObjects saved, Replay replay) implements ApiClient {
+record SavingClient(ApiClient api, SavedObjects saved, OfflineSwitch replay) implements ApiClient {
   @Override
   public ObjectNode get(ResourceType type, ObjectKey key) {
     var savedKey = SavedKey.of(type, key);
@@ -42,14 +42,14 @@ record SavingClient(ApiClient api, SavedObjects saved, Replay replay) implements
   }
 
   @Override
-  public ObjectPage list(ResourceType type, Selection selection) {
-    return replay.view().map(offline -> new ObjectPage(offline.list(type, selection), ""))
+  public ListResult list(ResourceType type, Selection selection) {
+    return replay.view().map(offline -> new ListResult(offline.list(type, selection), ""))
         .orElseGet(() -> api.list(type, selection));
   }
 
   /** Informers list this way, and then watch. */
   @Override
-  public ObjectPage list(ResourceType type, Selection selection, Consumer<ObjectNode> trimming) {
+  public ListResult list(ResourceType type, Selection selection, Consumer<ObjectNode> trimming) {
     var replayed = replay.list(type, selection);
     if (replayed.isPresent()) {
       replayed.get().items().forEach(trimming);

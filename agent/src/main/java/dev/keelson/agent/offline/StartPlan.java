@@ -39,7 +39,8 @@ record StartPlan(Set<String> started, Map<ObjectKey, String> withheld) {
   static StartPlan of(List<Pod> pods, Function<ObjectKey, Optional<PersistentVolume>> volumes) {
     var started = new HashSet<String>();
     var withheld = new TreeMap<ObjectKey, String>();
-    pods.stream().filter(pod -> !MirrorPods.isMirror(pod) && !PodPhases.isEnded(pod)).forEach(pod -> objection(pod)
+    pods.stream().filter(pod -> !MirrorPods.isMirror(pod) && !PodPhases.isTerminal(pod))
+        .forEach(pod -> reasonToWait(pod)
         .or(() -> pod.status().hasStartTime() ? Optional.empty() : Optional.of("not admitted yet"))
         .or(() -> VolumeClaims.usedBy(pod).stream()
             .filter(claim -> volumes.apply(claim).filter(StartPlan::isLocal).isEmpty())
@@ -49,8 +50,8 @@ record StartPlan(Set<String> started, Map<ObjectKey, String> withheld) {
   }
 
   /** Returns why the pod cannot start without the API, whatever its claims are bound to. */
-  static Optional<String> objection(Pod pod) {
-    if (pod.isDeleting() || PodPhases.isEnded(pod) || pod.status().isTrue("DisruptionTarget")) {
+  static Optional<String> reasonToWait(Pod pod) {
+    if (pod.isDeleting() || PodPhases.isTerminal(pod) || pod.status().isTrue("DisruptionTarget")) {
       return Optional.of("terminating");
     }
     if (Fencing.isRequested(pod)) {
@@ -65,7 +66,7 @@ record StartPlan(Set<String> started, Map<ObjectKey, String> withheld) {
     if (spec.restartPolicy().orElse(RestartPolicy.ALWAYS) != RestartPolicy.ALWAYS) {
       return Optional.of("runs to completion");
     }
-    if (PodClaims.any(pod)) {
+    if (PodClaims.hasClaims(pod)) {
       return Optional.of("has resource claims");
     }
     return spec.volumes().stream().filter(volume -> !isLocal(volume) && VolumeClaims.nameIn(pod, volume).isEmpty())

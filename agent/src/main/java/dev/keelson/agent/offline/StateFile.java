@@ -96,10 +96,10 @@ public final class StateFile {
     random.nextBytes(nonce);
     var known = key();
     var cipher = cipher(Cipher.ENCRYPT_MODE, known.isPresent() ? known.get() : createKey(), nonce);
-    AtomicFile.at(file).withMode("rw-------").write(draft -> {
-      draft.write(nonce);
+    AtomicFile.at(file).withMode("rw-------").write(stream -> {
+      stream.write(nonce);
       try (var out = new DataOutputStream(
-          new BufferedOutputStream(new GZIPOutputStream(new CipherOutputStream(draft, cipher))))) {
+          new BufferedOutputStream(new GZIPOutputStream(new CipherOutputStream(stream, cipher))))) {
         out.writeInt(entries.size());
         for (var entry : entries.entrySet()) {
           out.writeUTF(entry.getKey().kind());

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** The directories below kubelet's root directory that the manifests of plugins mount from the node. */
 public record PluginDirectories(Path kubelet) {
-  public static final PluginDirectories HERE = new PluginDirectories(Path.of("/var/lib/kubelet"));
+  public static final PluginDirectories DEFAULT = new PluginDirectories(Path.of("/var/lib/kubelet"));
 
   /** The deepest path is {@code volumeDevices/publish/VOLUME/POD}. */
   private static final int STAGING_DEPTH = 4;
@@ -92,12 +92,12 @@ public record PluginDirectories(Path kubelet) {
    * Unmounts what drivers have staged and deletes the mount points, unless they may belong to another kubelet.
    *
    * @param podUids the pods of this node
-   * @param wasThere see {@link #remove}
+   * @param existedBefore see {@link #remove}
    */
-  public void removeVolumes(OwnedFiles files, Set<String> podUids, Predicate<Path> wasThere) throws IOException {
+  public void removeVolumes(OwnedFiles files, Set<String> podUids, Predicate<Path> existedBefore) throws IOException {
     if (OwnedFiles.entries(pods()).stream().allMatch(pod -> podUids.contains(pod.getFileName().toString()))) {
       files.unmountBelow(csi());
-      if (!wasThere.test(plugins().resolve("kubernetes.io"))) {
+      if (!existedBefore.test(plugins().resolve("kubernetes.io"))) {
         pruneStaging(csi(), STAGING_DEPTH, files);
       }
     }
@@ -107,12 +107,12 @@ public record PluginDirectories(Path kubelet) {
    * Removes sockets on which nobody listens, and empty directories. The files of plugins stay: they may record how a
    * device was set up, or be a mounted volume.
    *
-   * @param wasThere whether one of the {@link #paths} existed before the node, and therefore stays
+   * @param existedBefore whether one of the {@link #paths} existed before the node, and therefore stays
    * @param notices receives a message for each directory that is kept
    */
-  public void remove(OwnedFiles files, Predicate<Path> wasThere, Consumer<String> notices) throws IOException {
+  public void remove(OwnedFiles files, Predicate<Path> existedBefore, Consumer<String> notices) throws IOException {
     for (var directory : socketDirectories()) {
-      var added = OwnedFiles.entries(directory).stream().filter(wasThere.negate()).toList();
+      var added = OwnedFiles.entries(directory).stream().filter(existedBefore.negate()).toList();
       for (var entry : added) {
         prune(entry, 1, files);
       }
@@ -121,7 +121,7 @@ public record PluginDirectories(Path kubelet) {
       }
     }
     for (var directory : Stream.concat(socketDirectories().stream(), Stream.of(pods(), kubelet)).toList()) {
-      if (!wasThere.test(directory)) {
+      if (!existedBefore.test(directory)) {
         files.deleteIfEmpty(directory);
       }
     }

@@ -59,7 +59,7 @@ public final class PluginRegistry implements AutoCloseable {
 
   private Next watch() throws InterruptedException {
     try (var watcher = directories.registry().getFileSystem().newWatchService()) {
-      follow(watcher);
+      scanOnChanges(watcher);
     } catch (IOException failed) {
       if (!reported) {
         LOG.warn("Failed to watch {} for plugins; will retry: {}", directories.registry(), Causes.of(failed));
@@ -73,7 +73,7 @@ public final class PluginRegistry implements AutoCloseable {
     sockets.values().forEach(Worker::cancel);
   }
 
-  private void follow(WatchService watcher) throws IOException, InterruptedException {
+  private void scanOnChanges(WatchService watcher) throws IOException, InterruptedException {
     while (true) {
       directories.create(); // each time, because they may have been removed
       var found = new HashSet<Socket>();

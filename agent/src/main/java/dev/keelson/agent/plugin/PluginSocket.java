@@ -21,11 +21,11 @@ import org.slf4j.LoggerFactory;
 /** Keeps the plugin behind one socket registered while it is connected. Its worker "plugin" owns all fields. */
 final class PluginSocket implements Task {
   private static final Logger LOG = LoggerFactory.getLogger(PluginSocket.class);
-  private static final Duration CALL_MAX = Duration.ofSeconds(5);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
   private static final int RESPONSE_BYTES_MAX = 64 << 10;
   private static final Backoff RETRY = new Backoff(Duration.ofMillis(200), Duration.ofMinutes(2));
   /** The first attempts may come before the plugin listens, or just before it removes its socket. */
-  private static final int REPORTED_FAILURE = 5;
+  private static final int FAILURES_BEFORE_WARNING = 5;
 
   private final Path socket;
   private final Map<String, PluginHandler> handlers;
@@ -39,11 +39,11 @@ final class PluginSocket implements Task {
   @Override
   public Next run() throws InterruptedException {
     try (var channel = new UnixChannel(socket, RESPONSE_BYTES_MAX)) {
-      follow(channel);
+      registerUntilClosed(channel);
       failures = 0;
     } catch (StatusRuntimeException | InvalidPathException failed) {
       failures++;
-      if (failures == REPORTED_FAILURE) {
+      if (failures == FAILURES_BEFORE_WARNING) {
         LOG.warn("Failed to register the plugin at {}; will retry: {}", socket, failed.getMessage());
       }
     }
@@ -51,8 +51,8 @@ final class PluginSocket implements Task {
   }
 
   /** Registers the plugin until its connection closes. The socket file is no sign of life: it outlasts a kill. */
-  private void follow(UnixChannel channel) throws InterruptedException {
-    var info = channel.call(RegistrationGrpc.getGetInfoMethod(), InfoRequest.getDefaultInstance(), CALL_MAX);
+  private void registerUntilClosed(UnixChannel channel) throws InterruptedException {
+    var info = channel.call(RegistrationGrpc.getGetInfoMethod(), InfoRequest.getDefaultInstance(), CALL_TIMEOUT);
     var plugin = new Plugin(socket, info.getName(), endpoint(info), info.getSupportedVersionsList());
     var handler = handlers.get(info.getType());
     var refusal = handler == null
@@ -64,7 +64,7 @@ final class PluginSocket implements Task {
           () -> LOG.info("Registered the plugin {} at {}", plugin.name(), socket));
       var _ = channel.call(RegistrationGrpc.getNotifyRegistrationStatusMethod(),
           RegistrationStatus.newBuilder().setPluginRegistered(refusal.isEmpty()).setError(refusal.orElse("")).build(),
-          CALL_MAX);
+          CALL_TIMEOUT);
       channel.awaitDisconnect();
     } finally {
       if (handler != null && refusal.isEmpty()) {

@@ -30,10 +30,10 @@ public record PodsMount(Linux linux, PluginDirectories directories, Path changes
   public void create(Path agentPods) {
     try {
       var source = Files.createDirectories(agentPods).toRealPath();
-      if (isEarlierLink()) {
+      if (isLegacyLink()) {
         Files.delete(directories.pods());
       }
-      if (!shows(source)) {
+      if (!isMountedFrom(source)) {
         unbind(); // a leftover mount of another data directory
         if (isTaken(directories.pods(), source) || hasVisibleMount()) {
           throw new IOException("it belongs to another program, such as kubelet or k3s; if that is no longer used,"
@@ -41,7 +41,7 @@ public record PodsMount(Linux linux, PluginDirectories directories, Path changes
         }
         var target = Files.createDirectories(directories.pods());
         share(source); // first, because a bind mount of a private mount is not its peer
-        note(BOUND);
+        recordChange(BOUND);
         linux.bindTree(source, target);
       }
       share(source);
@@ -62,12 +62,12 @@ public record PodsMount(Linux linux, PluginDirectories directories, Path changes
 
   /** Undoes {@link #create}, except that the empty directory stays. */
   public void remove() throws IOException {
-    if (isEarlierLink()) {
+    if (isLegacyLink()) {
       Files.delete(directories.pods());
     }
     unbind();
     var files = new OwnedFiles(linux);
-    for (var line : noted()) {
+    for (var line : recordedChanges()) {
       if (line.equals("/") || (line.startsWith("/") && files.isMountPoint(Path.of(line)))) {
         linux.setShared(Path.of(line), false);
       }
@@ -75,20 +75,20 @@ public record PodsMount(Linux linux, PluginDirectories directories, Path changes
     Files.deleteIfExists(changes);
   }
 
-  private boolean shows(Path source) throws IOException {
+  private boolean isMountedFrom(Path source) throws IOException {
     return Files.exists(directories.pods()) && Files.isSameFile(directories.pods(), source);
   }
 
   /** A node of a local cluster mounts over /var/lib, but its mount table still lists the host agent's mount. */
   private boolean hasVisibleMount() throws IOException {
-    var pods = OwnedFiles.located(directories.pods());
+    var pods = OwnedFiles.resolveParent(directories.pods());
     return linux.mounts().stream().map(Mount::target).filter(pods::startsWith).reduce((_, later) -> later)
         .filter(pods::equals).isPresent();
   }
 
   private void unbind() throws IOException {
-    if (noted().contains(BOUND) && new OwnedFiles(linux).isMountPoint(directories.pods())) {
-      linux.unmountTree(OwnedFiles.located(directories.pods()));
+    if (recordedChanges().contains(BOUND) && new OwnedFiles(linux).isMountPoint(directories.pods())) {
+      linux.unmountTree(OwnedFiles.resolveParent(directories.pods()));
     }
   }
 
@@ -98,14 +98,14 @@ public record PodsMount(Linux linux, PluginDirectories directories, Path changes
         .reduce((earlier, later) -> later.target().startsWith(earlier.target()) ? later : earlier)
         .filter(mount -> !mount.shared()).map(Mount::target);
     if (holder.isPresent()) {
-      note(holder.get().toString());
+      recordChange(holder.get().toString());
       linux.setShared(holder.get(), true);
       LOG.info("Made the mount {} shared, so that storage drivers can mount volumes in {}", holder.get(), directory);
     }
   }
 
   /** Earlier releases linked to their data directory, which may have been deleted since. */
-  private boolean isEarlierLink() throws IOException {
+  private boolean isLegacyLink() throws IOException {
     if (!Files.isSymbolicLink(directories.pods())) {
       return false;
     }
@@ -114,12 +114,12 @@ public record PodsMount(Linux linux, PluginDirectories directories, Path changes
         && (Files.exists(target.resolveSibling(Baseline.FILE)) || Files.notExists(target));
   }
 
-  private List<String> noted() throws IOException {
+  private List<String> recordedChanges() throws IOException {
     return TextFile.textIfExists(changes).lines().toList();
   }
 
-  private void note(String line) throws IOException {
-    if (!noted().contains(line)) {
+  private void recordChange(String line) throws IOException {
+    if (!recordedChanges().contains(line)) {
       Files.writeString(changes, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
   }

@@ -3,7 +3,7 @@ package dev.keelson.agent.pod;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import java.time.Duration;
 
-/** A command from {@link PodMachine} to the runtime, which reports the result as a {@link Signal}. */
+/** A command from {@link PodStateMachine} to the runtime, which reports the result as a {@link Signal}. */
 public sealed interface Action {
   /** Creates the sandbox: namespaces, network, volumes. */
   record CreateSandbox() implements Action {}

@@ -33,7 +33,7 @@ public record ContainerRun(
         spec, new Idle(), 0, Optional.empty(), Optional.empty(), Optional.empty(), RetryDelay.NONE, RetryDelay.NONE);
   }
 
-  ContainerRun in(RunState next) {
+  ContainerRun withState(RunState next) {
     return new ContainerRun(spec, next, restarts, instance, last, beforeLast, crashes, failures);
   }
 
@@ -42,22 +42,23 @@ public record ContainerRun(
   }
 
   /** Records a start, which counts as a restart if the container has terminated before. */
-  ContainerRun began(Running live, Instance made) {
+  ContainerRun afterStart(Running live, Instance created) {
     int count = last.isPresent() ? restarts + 1 : restarts;
-    return new ContainerRun(spec, live, count, Optional.of(made), last, beforeLast, crashes, RetryDelay.NONE);
+    return new ContainerRun(spec, live, count, Optional.of(created), last, beforeLast, crashes, RetryDelay.NONE);
   }
 
-  ContainerRun ended(Termination how) {
-    return new ContainerRun(spec, state, restarts, instance, Optional.of(how), last, crashes, failures);
+  ContainerRun afterExit(Termination termination) {
+    return new ContainerRun(spec, state, restarts, instance, Optional.of(termination), last, crashes, failures);
   }
 
   /** Records that the container was created but did not run, which counts as a start and a termination. */
-  ContainerRun failedToStart(Termination how, Optional<Instance> made) {
+  ContainerRun failedToStart(Termination termination, Optional<Instance> created) {
     int count = last.isPresent() ? restarts + 1 : restarts;
-    return new ContainerRun(spec, state, count, made.or(() -> instance), Optional.of(how), last, crashes, failures);
+    return new ContainerRun(spec, state, count, created.or(() -> instance), Optional.of(termination), last, crashes,
+        failures);
   }
 
-  ContainerRun delayed(RetryDelay crashes, RetryDelay failures) {
+  ContainerRun withBackoffs(RetryDelay crashes, RetryDelay failures) {
     return new ContainerRun(spec, state, restarts, instance, last, beforeLast, crashes, failures);
   }
 
@@ -65,7 +66,7 @@ public record ContainerRun(
     return spec.name();
   }
 
-  public boolean is(ContainerRole role) {
+  public boolean hasRole(ContainerRole role) {
     return spec.role() == role;
   }
 
@@ -110,7 +111,7 @@ public record ContainerRun(
   Optional<Instant> wakeAt() {
     return switch (state) {
       case ImagePullFailed failed -> Optional.of(failed.until());
-      case ImagePullBackOff delayed -> Optional.of(delayed.until());
+      case ImagePullBackOff withBackoffs -> Optional.of(withBackoffs.until());
       case CreateFailed failed -> Optional.of(failed.until());
       case RestartBackOff backOff -> Optional.of(backOff.until());
       case Idle _, PullingImage _, Creating _, Running _, Terminating _, Terminated _ -> Optional.empty();

@@ -20,23 +20,23 @@ public record ImageName(String registry, String path, String tag) {
   private static final int PATH_CHARS_MAX = 255;
 
   /** Returns why the text is not a valid image reference, in kubelet's words, or empty if it is valid. */
-  public static Optional<String> objection(String text) {
+  public static Optional<String> validationError(String text) {
     var path = of(text).path();
-    var wrong = !path.equals(path.toLowerCase(Locale.ROOT))
+    var error = !path.equals(path.toLowerCase(Locale.ROOT))
         ? "invalid reference format: repository name (" + path + ") must be lowercase"
         : path.length() > PATH_CHARS_MAX ? "repository name must not be more than 255 characters"
         : VALID.matcher(text).matches() ? "" : "invalid reference format";
-    return wrong.isEmpty() ? Optional.empty() : Optional.of(
-        "Failed to apply default image tag \"" + text + "\": couldn't parse image name \"" + text + "\": " + wrong);
+    return error.isEmpty() ? Optional.empty() : Optional.of(
+        "Failed to apply default image tag \"" + text + "\": couldn't parse image name \"" + text + "\": " + error);
   }
 
   public static ImageName of(String text) {
     int slash = text.indexOf('/');
     var first = slash < 0 ? "" : text.substring(0, slash);
-    boolean named = first.contains(".") || first.contains(":") || first.equals("localhost")
+    boolean hasRegistry = first.contains(".") || first.contains(":") || first.equals("localhost")
         || !first.equals(first.toLowerCase(Locale.ROOT));
-    var registry = named ? first : "docker.io";
-    var rest = named ? text.substring(slash + 1) : text;
+    var registry = hasRegistry ? first : "docker.io";
+    var rest = hasRegistry ? text.substring(slash + 1) : text;
     var path = rest.split("[:@]", 2)[0];
     var tag = rest.substring(path.length());
     var full = registry.equals("docker.io") && !path.contains("/") ? "library/" + path : path;
@@ -44,7 +44,7 @@ public record ImageName(String registry, String path, String tag) {
   }
 
   /** Returns the last part of the path. */
-  public String family() {
+  public String baseName() {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 

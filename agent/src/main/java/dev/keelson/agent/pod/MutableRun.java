@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A mutable copy of a {@link PodRun} that lives for one call of {@link PodMachine}, on the caller's thread. */
+/** A mutable copy of a {@link PodRun} that lives for one call of {@link PodStateMachine}, on the caller's thread. */
 final class MutableRun {
   final Instant now;
   final List<Action> actions = new ArrayList<>();

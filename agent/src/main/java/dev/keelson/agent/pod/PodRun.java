@@ -79,23 +79,23 @@ public record PodRun(
   }
 
   private boolean isKilling() {
-    return Stream.concat(inits(), mains()).anyMatch(PodTermination::isBusy);
+    return Stream.concat(initContainers(), mainContainers()).anyMatch(PodTermination::isBusy);
   }
 
   Optional<Instant> deadline() {
     return spec.activeDeadline().map(startTime::plus);
   }
 
-  public Stream<ContainerRun> mains() {
-    return containers.stream().filter(each -> each.is(ContainerRole.MAIN));
+  public Stream<ContainerRun> mainContainers() {
+    return containers.stream().filter(each -> each.hasRole(ContainerRole.MAIN));
   }
 
-  public Stream<ContainerRun> inits() {
-    return containers.stream().filter(each -> each.is(ContainerRole.INIT) || each.is(ContainerRole.SIDECAR));
+  public Stream<ContainerRun> initContainers() {
+    return containers.stream().filter(each -> each.hasRole(ContainerRole.INIT) || each.hasRole(ContainerRole.SIDECAR));
   }
 
-  public Stream<ContainerRun> ephemerals() {
-    return containers.stream().filter(each -> each.is(ContainerRole.EPHEMERAL));
+  public Stream<ContainerRun> ephemeralContainers() {
+    return containers.stream().filter(each -> each.hasRole(ContainerRole.EPHEMERAL));
   }
 
   /**
@@ -129,24 +129,25 @@ public record PodRun(
   /** Returns {@code status.phase}, which is terminal only when nothing runs, as in kubelet since 1.27. */
   public PodPhase phase() {
     if (stage instanceof Ended(var cause, _)) {
-      boolean finished = !(cause instanceof FailedByNode) && mains().allMatch(ContainerRun::hasSucceeded)
-          && !(spec.mayRestartAll() && hasOpenInitContainer());
+      boolean finished = !(cause instanceof FailedByNode) && mainContainers().allMatch(ContainerRun::hasSucceeded)
+          && !(spec.mayRestartAll() && hasUnfinishedInit());
       return finished ? PodPhase.SUCCEEDED : PodPhase.FAILED;
     }
-    if (stage instanceof Initializing && spec.mayRestartAll() && hasOpenInitContainer()) {
+    if (stage instanceof Initializing && spec.mayRestartAll() && hasUnfinishedInit()) {
       return PodPhase.PENDING;
     }
-    boolean begun = isInitialized() && mains().allMatch(each -> each.isAlive() || each.last().isPresent());
+    boolean begun = isInitialized() && mainContainers().allMatch(each -> each.isAlive() || each.last().isPresent());
     return begun ? PodPhase.RUNNING : PodPhase.PENDING;
   }
 
-  private boolean hasOpenInitContainer() {
-    return inits().anyMatch(each -> each.is(ContainerRole.INIT) && !each.hasSucceeded());
+  private boolean hasUnfinishedInit() {
+    return initContainers().anyMatch(each -> each.hasRole(ContainerRole.INIT) && !each.hasSucceeded());
   }
 
   /** Whether the main containers may run or have run. The restart of a sidecar does not reset this. */
   boolean isInitialized() {
-    return mains().anyMatch(ContainerRun::hasRun) || inits().allMatch(each -> each.is(ContainerRole.SIDECAR)
+    return mainContainers().anyMatch(ContainerRun::hasRun)
+        || initContainers().allMatch(each -> each.hasRole(ContainerRole.SIDECAR)
         ? each.isStarted() || each.last().isPresent()
         : each.hasSucceeded());
   }

@@ -44,8 +44,8 @@ final class PodTermination {
         case Terminating(var was, _, var afterExit) -> {
           var ended = ended(mutableRun, run, was, exited.end());
           switch (afterExit) {
-            case STAY_TERMINATED -> mutableRun.put(ended.in(new Terminated()));
-            case REPLACEMENT -> mutableRun.put(ended.in(new RestartBackOff(mutableRun.now)));
+            case STAY_TERMINATED -> mutableRun.put(ended.withState(new Terminated()));
+            case REPLACEMENT -> mutableRun.put(ended.withState(new RestartBackOff(mutableRun.now)));
             // The backoff counts from the previous exit, so a container that rarely fails restarts at once.
             case RETRY -> afterExit(mutableRun, ended, afterProbe(mutableRun, run, exited.end().exitCode()),
                 run.last().map(Termination::finishedAt).orElse(mutableRun.now));
@@ -57,9 +57,9 @@ final class PodTermination {
     });
   }
 
-  private static ContainerRun ended(MutableRun mutableRun, ContainerRun run, Running live, End end) {
+  private static ContainerRun ended(MutableRun mutableRun, ContainerRun run, Running live, ContainerExit end) {
     var id = run.instance().map(Instance::id).orElse("");
-    return run.ended(Termination.of(end, live.startedAt(), mutableRun.now, id));
+    return run.afterExit(Termination.of(end, live.startedAt(), mutableRun.now, id));
   }
 
   /** Returns the restart action after a failed probe, which counts as a failure even with exit code 0. */
@@ -74,7 +74,7 @@ final class PodTermination {
   /** Applies the restart action after an exit. The backoff counts from {@code since}. */
   private static void afterExit(MutableRun mutableRun, ContainerRun run, RestartAction action, Instant since) {
     switch (mutableRun.stage instanceof Stopping ? RestartAction.NONE : action) {
-      case NONE -> mutableRun.put(run.in(new Terminated()));
+      case NONE -> mutableRun.put(run.withState(new Terminated()));
       case RESTART -> backOff(mutableRun, run, since);
       case RESTART_ALL_CONTAINERS -> RestartAll.begin(mutableRun, run);
     }
@@ -88,7 +88,7 @@ final class PodTermination {
     if (waits) {
       recordBackOff(mutableRun, run);
     }
-    mutableRun.put(run.delayed(delay, run.failures()).in(new RestartBackOff(waits ? due : mutableRun.now)));
+    mutableRun.put(run.withBackoffs(delay, run.failures()).withState(new RestartBackOff(waits ? due : mutableRun.now)));
   }
 
   static void recordBackOff(MutableRun mutableRun, ContainerRun run) {
@@ -104,7 +104,7 @@ final class PodTermination {
             + (isRetried(mutableRun, run) ? ", will be restarted" : ""));
         var grace = probeFailed.grace().orElse(mutableRun.spec.grace());
         mutableRun.actions.add(new Action.StopContainer(run.spec(), grace));
-        mutableRun.put(run.in(new Terminating(live, mutableRun.now.plus(grace), AfterExit.RETRY)));
+        mutableRun.put(run.withState(new Terminating(live, mutableRun.now.plus(grace), AfterExit.RETRY)));
       }
     });
   }
@@ -129,7 +129,7 @@ final class PodTermination {
 
   static void stop(MutableRun mutableRun, Stopping stopping) {
     if (stopContainers(mutableRun, stopping.killAt())) {
-      settle(mutableRun);
+      terminateMainContainers(mutableRun);
       end(mutableRun, stopping.cause());
     }
   }
@@ -142,7 +142,7 @@ final class PodTermination {
    */
   static boolean stopContainers(MutableRun mutableRun, Instant killAt) {
     mutableRun.containers.replaceAll(PodTermination::cancelStart);
-    var first = mutableRun.containers.stream().filter(run -> !run.is(ContainerRole.SIDECAR)).toList();
+    var first = mutableRun.containers.stream().filter(run -> !run.hasRole(ContainerRole.SIDECAR)).toList();
     first.forEach(run -> stopContainer(mutableRun, run, killAt));
     if (first.stream().anyMatch(PodTermination::isBusy)) {
       return false;
@@ -159,7 +159,7 @@ final class PodTermination {
   private static ContainerRun cancelStart(ContainerRun run) {
     return switch (run.state()) {
       case Idle _, PullingImage _, ImagePullFailed _, ImagePullBackOff _, CreateFailed _, RestartBackOff _ ->
-          run.in(run.last().isPresent() ? new Terminated() : new Idle());
+          run.withState(run.last().isPresent() ? new Terminated() : new Idle());
       case Creating _, Running _, Terminating _, Terminated _ -> run;
     };
   }
@@ -177,14 +177,14 @@ final class PodTermination {
       case Running live -> {
         mutableRun.event(run, "Killing", "Stopping container " + run.name());
         mutableRun.actions.add(stop);
-        mutableRun.put(run.in(new Terminating(live, killAt, AfterExit.STAY_TERMINATED)));
+        mutableRun.put(run.withState(new Terminating(live, killAt, AfterExit.STAY_TERMINATED)));
       }
       case Terminating(var was, var before, _) -> {
         boolean sooner = killAt.isBefore(before);
         if (sooner) {
           mutableRun.actions.add(stop);
         }
-        mutableRun.put(run.in(new Terminating(was, sooner ? killAt : before, AfterExit.STAY_TERMINATED)));
+        mutableRun.put(run.withState(new Terminating(was, sooner ? killAt : before, AfterExit.STAY_TERMINATED)));
       }
       case Idle _, PullingImage _, ImagePullFailed _, ImagePullBackOff _, Creating _, CreateFailed _,
           RestartBackOff _, Terminated _ -> { }
@@ -192,11 +192,12 @@ final class PodTermination {
   }
 
   /** Marks the main containers as terminated. Those that never ran get the reason ContainerStatusUnknown. */
-  private static void settle(MutableRun mutableRun) {
+  private static void terminateMainContainers(MutableRun mutableRun) {
     boolean initialized = mutableRun.step().run().isInitialized();
     for (var run : List.copyOf(mutableRun.containers)) {
-      if (initialized && run.is(ContainerRole.MAIN) && !run.isDone()) {
-        mutableRun.put((run.last().isPresent() ? run : run.ended(Termination.unknown())).in(new Terminated()));
+      if (initialized && run.hasRole(ContainerRole.MAIN) && !run.isDone()) {
+        mutableRun.put((run.last().isPresent() ? run : run.afterExit(Termination.unknown()))
+            .withState(new Terminated()));
       }
     }
   }

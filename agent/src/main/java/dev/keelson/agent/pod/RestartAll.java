@@ -29,7 +29,7 @@ public final class RestartAll {
   /** Begins the restart after the exit of {@code trigger}, whose crash backoff applies to the whole pod. */
   static void begin(MutableRun mutableRun, ContainerRun trigger) {
     if (!(mutableRun.stage instanceof Initializing || mutableRun.stage instanceof Initialized)) {
-      mutableRun.put(trigger.in(new Terminated()));
+      mutableRun.put(trigger.withState(new Terminated()));
       return;
     }
     var delay = trigger.crashes().at(mutableRun.now);
@@ -39,14 +39,15 @@ public final class RestartAll {
     if (until.isAfter(mutableRun.now)) {
       PodTermination.recordBackOff(mutableRun, trigger);
     }
-    mutableRun.put(trigger.delayed(delay.next(until), trigger.failures()).in(new Idle()));
+    mutableRun.put(trigger.withBackoffs(delay.next(until), trigger.failures()).withState(new Idle()));
     mutableRun.stage = new Restarting(until);
   }
 
   static void advance(MutableRun mutableRun, Restarting restarting) {
-    var affected = mutableRun.containers.stream().filter(run -> !run.is(ContainerRole.EPHEMERAL)).toList();
+    var affected = mutableRun.containers.stream().filter(run -> !run.hasRole(ContainerRole.EPHEMERAL)).toList();
     affected.forEach(run -> reset(mutableRun, run));
-    if (affected.stream().noneMatch(PodTermination::isBusy) && Progress.isDue(restarting.until(), mutableRun.now)) {
+    if (affected.stream().noneMatch(PodTermination::isBusy)
+        && StartupSequence.isDue(restarting.until(), mutableRun.now)) {
       mutableRun.stage = new Initializing();
     }
   }
@@ -59,18 +60,18 @@ public final class RestartAll {
       }
       case Terminating(var was, var killAt, _) when killAt.isAfter(mutableRun.now) -> kill(mutableRun, run, was);
       case Terminating(var was, var killAt, _) ->
-          mutableRun.put(run.in(new Terminating(was, killAt, AfterExit.STAY_TERMINATED)));
+          mutableRun.put(run.withState(new Terminating(was, killAt, AfterExit.STAY_TERMINATED)));
       // Its postStart hook may never end otherwise.
       case Creating(var startedAt) ->
           startedAt.ifPresent(_ -> mutableRun.actions.add(new Action.KillContainer(run.spec())));
       case Idle _, PullingImage _, ImagePullFailed _, ImagePullBackOff _, CreateFailed _, RestartBackOff _,
           Terminated _ ->
-          mutableRun.put(run.in(new Idle()));
+          mutableRun.put(run.withState(new Idle()));
     }
   }
 
   private static void kill(MutableRun mutableRun, ContainerRun run, Running live) {
     mutableRun.actions.add(new Action.KillContainer(run.spec()));
-    mutableRun.put(run.in(new Terminating(live, mutableRun.now, AfterExit.STAY_TERMINATED)));
+    mutableRun.put(run.withState(new Terminating(live, mutableRun.now, AfterExit.STAY_TERMINATED)));
   }
 }

@@ -53,9 +53,9 @@ final class SandboxRecreation {
     boolean kept = switch (run.spec().role()) {
       case INIT, SIDECAR -> false;
       case MAIN -> !all && run.isDone()
-          && !run.spec().startsAgain(run.last().map(Termination::exitCode).orElse(0), policy);
+          && !run.spec().shouldRestart(run.last().map(Termination::exitCode).orElse(0), policy);
       case EPHEMERAL -> run.isDone();
     };
-    return kept ? run : run.in(new Idle());
+    return kept ? run : run.withState(new Idle());
   }
 }

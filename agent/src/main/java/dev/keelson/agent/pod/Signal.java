@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** An event for {@link PodMachine}. */
+/** An event for {@link PodStateMachine}. */
 public sealed interface Signal {
   /** The pod's object has changed; also sent when it is being deleted. */
   record SpecChanged(RunSpec spec) implements Signal {}
@@ -75,8 +75,8 @@ public sealed interface Signal {
   /** The container's process runs, and its postStart hook begins. The container counts as running after the hook. */
   record PostStartBegan(String container) implements Signal {}
 
-  /** The container ran, but its postStart hook failed, so it was stopped. Comes instead of {@link Started}. */
-  record PostStartFailed(String container, String message, Instance instance, End end) implements Signal {}
+  /** The container ran, but its postStart hook failed, so it was stopped. Comes instead of {@link ProcessInputs}. */
+  record PostStartFailed(String container, String message, Instance instance, ContainerExit end) implements Signal {}
 
   /** A container that is older than this agent was created from this image, as the pod's spec named it then. */
   record ImageFound(String container, String image) implements Signal {}
@@ -85,7 +85,7 @@ public sealed interface Signal {
   record ResizeNeedsRestart(String container) implements Signal {}
 
   /** The container exited or was stopped. Also sent for a container that no longer exists. */
-  record Exited(String container, End end) implements Signal {}
+  record Exited(String container, ContainerExit end) implements Signal {}
 
   /** The startup probe has passed. A container without one counts as started as soon as it runs. */
   record StartupProbePassed(String container) implements Signal {}

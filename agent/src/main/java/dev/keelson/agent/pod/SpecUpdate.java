@@ -31,9 +31,9 @@ final class SpecUpdate {
 
   static void apply(MutableRun mutableRun, RunSpec spec) {
     mutableRun.spec = spec;
-    for (var asked : spec.containers()) {
-      mutableRun.container(asked.name()).ifPresentOrElse(
-          run -> apply(mutableRun, run, asked), () -> addEphemeral(mutableRun, ContainerRun.of(asked)));
+    for (var desired : spec.containers()) {
+      mutableRun.container(desired.name()).ifPresentOrElse(
+          run -> apply(mutableRun, run, desired), () -> addEphemeral(mutableRun, ContainerRun.of(desired)));
     }
     if (spec.deleting()) {
       delete(mutableRun);
@@ -42,23 +42,23 @@ final class SpecUpdate {
 
   /** Only ephemeral containers can be added to an existing pod. */
   private static void addEphemeral(MutableRun mutableRun, ContainerRun run) {
-    if (run.is(ContainerRole.EPHEMERAL) && !(mutableRun.stage instanceof Ended)) {
+    if (run.hasRole(ContainerRole.EPHEMERAL) && !(mutableRun.stage instanceof Ended)) {
       mutableRun.containers.add(run);
     }
   }
 
-  private static void apply(MutableRun mutableRun, ContainerRun run, ContainerSpec asked) {
-    if (run.spec().image().equals(asked.image())) {
-      mutableRun.put(run.withSpec(asked));
+  private static void apply(MutableRun mutableRun, ContainerRun run, ContainerSpec desired) {
+    if (run.spec().image().equals(desired.image())) {
+      mutableRun.put(run.withSpec(desired));
     } else if (!(run.state() instanceof Creating)) {
-      mutableRun.put(imageChanged(mutableRun, run.withSpec(asked)));
+      mutableRun.put(imageChanged(mutableRun, run.withSpec(desired)));
     }
   }
 
   /** Applies a change of the image that was deferred while the container was being created. */
-  static void catchUp(MutableRun mutableRun, String container) {
-    mutableRun.spec.containers().stream().filter(asked -> asked.name().equals(container)).forEach(
-        asked -> mutableRun.container(container).ifPresent(run -> apply(mutableRun, run, asked)));
+  static void applyDeferred(MutableRun mutableRun, String container) {
+    mutableRun.spec.containers().stream().filter(desired -> desired.name().equals(container)).forEach(
+        desired -> mutableRun.container(container).ifPresent(run -> apply(mutableRun, run, desired)));
   }
 
   /** Restarts a running container whose image was changed while no agent was running. */
@@ -73,7 +73,7 @@ final class SpecUpdate {
     return switch (run.state()) {
       case Running live -> replace(mutableRun, run, live, "definition changed, will be restarted");
       case ImagePullFailed _, ImagePullBackOff _, CreateFailed _, RestartBackOff _ ->
-          run.delayed(RetryDelay.NONE, RetryDelay.NONE).in(new Idle());
+          run.withBackoffs(RetryDelay.NONE, RetryDelay.NONE).withState(new Idle());
       case PullingImage _ -> {
         mutableRun.actions.add(new Action.PullImage(run.spec()));
         yield run;
@@ -93,7 +93,7 @@ final class SpecUpdate {
   private static ContainerRun replace(MutableRun mutableRun, ContainerRun run, Running live, String why) {
     mutableRun.event(run, "Killing", "Container " + run.name() + " " + why);
     mutableRun.actions.add(new Action.StopContainer(run.spec(), mutableRun.spec.grace()));
-    return run.in(new Terminating(live, mutableRun.now.plus(mutableRun.spec.grace()), AfterExit.REPLACEMENT));
+    return run.withState(new Terminating(live, mutableRun.now.plus(mutableRun.spec.grace()), AfterExit.REPLACEMENT));
   }
 
   private static void delete(MutableRun mutableRun) {

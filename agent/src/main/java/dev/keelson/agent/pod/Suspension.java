@@ -28,8 +28,8 @@ final class Suspension {
         boolean fails = mutableRun.spec.runsOnce()
             && mutableRun.containers.stream().anyMatch(run -> run.hasRun() || PodTermination.isBusy(run));
         var interrupted = mutableRun.containers.stream()
-            .filter(run -> !run.isDone() && !run.is(ContainerRole.EPHEMERAL))
-            .filter(run -> !run.is(ContainerRole.MAIN)
+            .filter(run -> !run.isDone() && !run.hasRole(ContainerRole.EPHEMERAL))
+            .filter(run -> !run.hasRole(ContainerRole.MAIN)
                 || run.spec().restartPolicy(mutableRun.spec.restartPolicy()) != RestartPolicy.NEVER)
             .map(ContainerRun::name).collect(Collectors.toSet());
         mutableRun.stage = fails ? new Stopping(FailedByNode.SHUTDOWN, killAt) : new Suspended(killAt, interrupted);
@@ -45,6 +45,6 @@ final class Suspension {
       mutableRun.addresses = List.of();
     }
     mutableRun.containers.replaceAll(
-        run -> run.isDone() && suspended.interrupted().contains(run.name()) ? run.in(new Idle()) : run);
+        run -> run.isDone() && suspended.interrupted().contains(run.name()) ? run.withState(new Idle()) : run);
   }
 }

@@ -16,13 +16,13 @@ public record Termination(
   private static final int NEVER_STARTED = 128;
 
   /** Converts the runtime's report. {@code startedAt} and {@code now} replace the times that it lacks. */
-  public static Termination of(End end, Instant startedAt, Instant now, String id) {
+  public static Termination of(ContainerExit end, Instant startedAt, Instant now, String id) {
     var reason = end.reason().isEmpty() ? end.exitCode() == 0 ? "Completed" : "Error" : end.reason();
-    return new Termination(end.exitCode(), reason, end.message(), known(end.startedAt(), startedAt),
-        known(end.finishedAt(), now), id);
+    return new Termination(end.exitCode(), reason, end.message(), orIfUnknown(end.startedAt(), startedAt),
+        orIfUnknown(end.finishedAt(), now), id);
   }
 
-  private static Instant known(Instant reported, Instant seen) {
+  private static Instant orIfUnknown(Instant reported, Instant seen) {
     return reported.equals(Instant.EPOCH) ? seen : reported;
   }
 

@@ -1,7 +1,7 @@
 /**
  * The life cycle of a pod on its node: the decisions of a kubelet, without executing them.
  *
- * <p>Start at {@link dev.keelson.agent.pod.PodMachine}. From a pod's {@link dev.keelson.agent.pod.PodRun} and a
+ * <p>Start at {@link dev.keelson.agent.pod.PodStateMachine}. From a pod's {@link dev.keelson.agent.pod.PodRun} and a
  * {@link dev.keelson.agent.pod.Signal}, it computes the next {@code PodRun} and {@link dev.keelson.agent.pod.Action}s
  * for a container runtime. The code consists of immutable values and pure functions, which the worker "pod lifecycle"
  * calls.

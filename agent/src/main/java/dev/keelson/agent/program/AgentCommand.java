@@ -196,15 +196,15 @@ public final class AgentCommand implements Callable<Integer> {
   private final VolumeFlags volumes = new VolumeFlags();
 
   @Mixin
-  private LifeFlags lifeFlags = new LifeFlags();
+  private LifecycleFlags lifeFlags = new LifecycleFlags();
 
   @Override
   public Integer call() throws Exception {
-    return AgentLife.run(lifeFlags, this::start);
+    return AgentLifecycle.run(lifeFlags, this::start);
   }
 
   /** Returns only after a fatal error. */
-  private void start(Closer parts, AgentLife life) throws Exception {
+  private void start(Closer parts, AgentLifecycle life) throws Exception {
     for (var address : addresses) {
       if (IpSyntax.parse(address).isEmpty()) {
         throw new IOException("--node-ip: \"" + address + "\" is not an IP address such as 10.0.0.7");
@@ -233,7 +233,7 @@ public final class AgentCommand implements Callable<Integer> {
     Transport transport = kubeconfigs.isEmpty()
         ? parts.add(MemberTransport.open(membership, servers.learned(), ForwardClock.SYSTEM, life::exit))
         : parts.add(ServerRing.read(kubeconfigs, servers.learned(), "kubelet"));
-    Transport everywhere = kubeconfigs.isEmpty()
+    Transport networkReader = kubeconfigs.isEmpty()
         ? parts.add(new AccountTransport(credentials, servers.learned(), transport, NETWORK_READER,
             ForwardClock.SYSTEM))
         : transport;
@@ -246,7 +246,7 @@ public final class AgentCommand implements Callable<Integer> {
             podMtu()),
         Optional.ofNullable(manifests).map(Path::toAbsolutePath), labels, taints.parse(), providerId, limits(), cgroups,
         volumes, () -> FlagValues.of(this));
-    var broken = new NodeAgent(settings, new NodeAccess(transport, everywhere), parts, life).run();
+    var broken = new NodeAgent(settings, new NodeAccess(transport, networkReader), parts, life).run();
     throw new IOException("the agent cannot continue: " + broken, broken);
   }
 

@@ -1,6 +1,6 @@
 package dev.keelson.agent.program;
 
-import dev.keelson.agent.pod.probe.Commands;
+import dev.keelson.agent.pod.probe.ContainerExec;
 import dev.keelson.agent.runtime.CriCommands;
 import dev.keelson.agent.runtime.PodNode;
 import dev.keelson.agent.runtime.container.PodDependencies;
@@ -29,7 +29,7 @@ record BackupPods(PodNode node, PodDependencies equipment) implements PodControl
   }
 
   @Override
-  public Commands commands() {
+  public ContainerExec commands() {
     return new CriCommands(equipment.cri());
   }
 

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = "Shows the pods, containers, images and logs in this node's container runtime, like crictl.",
     subcommands = {PodsCommand.class, PsCommand.class, ImagesCommand.class, LogsCommand.class,
-        InspectCommand.OfContainers.class, InspectCommand.OfPods.class, InspectCommand.OfImages.class,
+        InspectCommand.InspectContainers.class, InspectCommand.InspectPods.class, InspectCommand.InspectImages.class,
         VersionCommand.class},
     footer = {"", "Needs no API server, and changes nothing.", "", "Example: sudo keelson crictl ps --all"})
 public final class CrictlCommand implements Callable<Integer>, RuntimeCommand.Parent {

@@ -10,7 +10,7 @@ import picocli.CommandLine.TypeConversionException;
 /** The agent's flags for name resolution. */
 final class DnsOptions {
   @Option(names = "--resolv-conf", paramLabel = "FILE", defaultValue = NodeResolvers.DEFAULT_FILE,
-      converter = Checked.class,
+      converter = ResolvConfConverter.class,
       description = "Resolver configuration file. Pods inherit it, and cluster DNS forwards to its name servers; empty"
           + " for none (default: ${DEFAULT-VALUE}).")
   private String resolvConf = NodeResolvers.DEFAULT_FILE;
@@ -20,7 +20,7 @@ final class DnsOptions {
   }
 
   /** Rejects a missing or unreadable file, except the default one, which may appear only when the network is up. */
-  static final class Checked implements ITypeConverter<String> {
+  static final class ResolvConfConverter implements ITypeConverter<String> {
     @Override
     public String convert(String path) {
       var resolvers = NodeResolvers.of(path);

@@ -37,9 +37,9 @@ final class ForwardClock implements InstantSource {
     lock.lock();
     try {
       long now = nanos.getAsLong();
-      var least = last.plusNanos((now - lastNanos) / 2);
+      var earliest = last.plusNanos((now - lastNanos) / 2);
       var machineTime = machine.instant();
-      last = machineTime.isAfter(least) ? machineTime : least;
+      last = machineTime.isAfter(earliest) ? machineTime : earliest;
       lastNanos = now;
       return last;
     } finally {

@@ -4,7 +4,7 @@ import dev.keelson.agent.hollow.HollowCluster;
 import dev.keelson.agent.hollow.HollowSettings;
 import dev.keelson.agent.hollow.HollowVolumes;
 import dev.keelson.agent.hollow.Latency;
-import dev.keelson.agent.hollow.SpreadTransport;
+import dev.keelson.agent.hollow.RoundRobinTransport;
 import dev.keelson.orchestrator.client.ClientProgram;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.ServerRing;
@@ -116,18 +116,18 @@ public final class HollowCommand implements Callable<Integer> {
     var latency = new Latency(pullDelay, startDelay, stopDelay, runTime, failureRate);
     var capacity = Map.of("cpu", cpu, "memory", memory, "pods", pods, "ephemeral-storage", "100Gi");
     var settings = new HollowSettings(nodes, prefix, capacity, latency, events, inFlightMax);
-    long chance = seed == null ? ForwardClock.SYSTEM.millis() : seed;
+    long randomSeed = seed == null ? ForwardClock.SYSTEM.millis() : seed;
     var connections = new ArrayList<ServerRing>();
     do {
       connections.add(parts.add(ServerRing.read(kubeconfigs, "kubelet")));
     } while (connections.size() * IN_FLIGHT_PER_CONNECTION < inFlightMax);
-    var client = new RestClient(new SpreadTransport(connections));
-    var random = new Random(chance);
+    var client = new RestClient(new RoundRobinTransport(connections));
+    var random = new Random(randomSeed);
     parts.add(HollowCluster.start(client, settings, ForwardClock.SYSTEM, random, fault::complete));
     if (volumes) {
       parts.add(HollowVolumes.start(client, ForwardClock.SYSTEM, random));
     }
-    LOG.atInfo().addKeyValue("nodes", nodes).addKeyValue("seed", chance).log("ready: all nodes are registered");
+    LOG.atInfo().addKeyValue("nodes", nodes).addKeyValue("seed", randomSeed).log("ready: all nodes are registered");
     var broken = fault.join();
     throw new IOException("the simulation cannot continue: " + broken, broken);
   }

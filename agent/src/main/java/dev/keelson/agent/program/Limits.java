@@ -36,9 +36,9 @@ record Limits(
     for (var entry : reserved.entrySet()) {
       try {
         quantities.put(entry.getKey(), Quantity.parse(entry.getValue()));
-      } catch (InvalidValue wrong) {
+      } catch (InvalidValue invalid) {
         throw new IOException("--system-reserved: \"" + entry.getValue() + "\" is not a valid quantity of "
-            + entry.getKey() + ": write it like 500m or 1Gi", wrong);
+            + entry.getKey() + ": write it like 500m or 1Gi", invalid);
       }
     }
     return new Limits(podsMax, podPidsMax, Map.copyOf(quantities), eviction, allowed(sysctls));
@@ -47,14 +47,14 @@ record Limits(
   private static Sysctls allowed(List<String> patterns) throws IOException {
     try {
       return new Sysctls(patterns);
-    } catch (IllegalArgumentException wrong) {
-      throw new IOException("--allowed-unsafe-sysctls: " + wrong.getMessage(), wrong);
+    } catch (IllegalArgumentException invalid) {
+      throw new IOException("--allowed-unsafe-sysctls: " + invalid.getMessage(), invalid);
     }
   }
 
   /** Hard eviction thresholds are not allocatable either. */
   Reserve reserve(LinuxMachine machine) {
-    return new Reserve(reserved, Threshold.least(eviction.hard(), Resource.MEMORY, machine.memoryBytes()),
-        Threshold.least(eviction.hard(), Resource.DISK, machine.diskBytes()));
+    return new Reserve(reserved, Threshold.minimumFree(eviction.hard(), Resource.MEMORY, machine.memoryBytes()),
+        Threshold.minimumFree(eviction.hard(), Resource.DISK, machine.diskBytes()));
   }
 }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 record MachineRouting(List<String> servers) implements AddressDetection.Routing {
   /** Waits for the node's address, and makes the agent exit when it changes. */
-  static String nodeAddress(List<Path> kubeconfigs, Path data, Closer parts, AgentLife life)
+  static String nodeAddress(List<Path> kubeconfigs, Path data, Closer parts, AgentLifecycle life)
       throws IOException, InterruptedException {
     var hosts = new ArrayList<String>();
     for (var file : kubeconfigs) {
@@ -38,17 +38,17 @@ record MachineRouting(List<String> servers) implements AddressDetection.Routing 
 
   @Override
   public Optional<String> ipv4Default() {
-    return towards(HostAddress.REMOTE_IPV4);
+    return sourceAddressFor(HostAddress.REMOTE_IPV4);
   }
 
   @Override
   public Optional<String> ipv6Default() {
-    return towards(HostAddress.REMOTE_IPV6);
+    return sourceAddressFor(HostAddress.REMOTE_IPV6);
   }
 
   @Override
   public Optional<String> towardsServer() {
-    return resolved().flatMap(server -> towards(server).stream()).findFirst();
+    return resolved().flatMap(server -> sourceAddressFor(server).stream()).findFirst();
   }
 
   @Override
@@ -75,8 +75,9 @@ record MachineRouting(List<String> servers) implements AddressDetection.Routing 
     });
   }
 
-  private static Optional<String> towards(InetAddress destination) {
-    return HostAddress.towards(destination).filter(own -> !own.isLoopbackAddress() && !own.isLinkLocalAddress())
+  private static Optional<String> sourceAddressFor(InetAddress destination) {
+    return HostAddress.sourceAddressFor(destination)
+        .filter(own -> !own.isLoopbackAddress() && !own.isLinkLocalAddress())
         .flatMap(own -> IpSyntax.parse(own.getHostAddress().replaceFirst("%.*", ""))).map(IpSyntax::text);
   }
 }

@@ -1,7 +1,7 @@
 package dev.keelson.agent.program;
 
 import dev.keelson.agent.node.PeerProbes;
-import dev.keelson.agent.node.join.AuthorityAdoption;
+import dev.keelson.agent.node.join.CaAdoption;
 import dev.keelson.agent.node.join.MemberTransport;
 import dev.keelson.agent.node.join.RotationFollower;
 import dev.keelson.agent.node.join.ServingCertificate;
@@ -31,7 +31,7 @@ record NodeAccess(Transport own, Transport cluster) {
   List<RotationFollower> followRotations(
       AgentSettings settings, NodeServer server, ServingCertificate serving, Volumes volumes) {
     RotationFollower.Adoption authorities = own instanceof MemberTransport member
-        ? new AuthorityAdoption(member, settings.cluster().servers(), serving, trusted -> {
+        ? new CaAdoption(member, settings.cluster().servers(), serving, trusted -> {
           server.trust(trusted);
           renewAccount();
         })
@@ -51,8 +51,8 @@ record NodeAccess(Transport own, Transport cluster) {
   }
 
   static PeerProbes peerProbes(AgentSettings settings, Lister<Node> nodes) {
-    return new PeerProbes(settings.name(), nodes::all, KernelProbe.USUAL::probe,
-        node -> settings.cluster().servers().learned().suspect(url -> Machines.hosts(node, url)));
+    return new PeerProbes(settings.name(), nodes::all, KernelProbe.DEFAULT::probe,
+        node -> settings.cluster().servers().learned().suspect(url -> Machines.isHostOf(node, url)));
   }
 
   private void renewAccount() {

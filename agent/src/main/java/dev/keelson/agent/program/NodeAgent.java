@@ -5,12 +5,12 @@ import static java.util.Objects.requireNonNull;
 import dev.keelson.agent.admission.AdmissionChecks;
 import dev.keelson.agent.admission.AppArmor;
 import dev.keelson.agent.admission.GroupsPolicy;
-import dev.keelson.agent.admission.OperatingSystem;
+import dev.keelson.agent.admission.PodOsCheck;
 import dev.keelson.agent.cgroup.CgroupDriver;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.csi.CsiDrivers;
-import dev.keelson.agent.device.Devices;
-import dev.keelson.agent.device.Drivers;
+import dev.keelson.agent.device.DraClaims;
+import dev.keelson.agent.device.DraDrivers;
 import dev.keelson.agent.device.plugin.DevicePlugins;
 import dev.keelson.agent.fencing.FencedHandover;
 import dev.keelson.agent.fencing.FencedPods;
@@ -41,7 +41,7 @@ import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.environment.Environment;
 import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.pod.hook.Hooks;
-import dev.keelson.agent.pod.lifecycle.Reports;
+import dev.keelson.agent.pod.lifecycle.StatusWriter;
 import dev.keelson.agent.pod.probe.Prober;
 import dev.keelson.agent.pod.staticpod.MirrorPods;
 import dev.keelson.agent.pod.staticpod.StaticPods;
@@ -61,9 +61,9 @@ import dev.keelson.agent.runtime.container.RuntimeSettings;
 import dev.keelson.agent.runtime.containerd.CniPlugins;
 import dev.keelson.agent.runtime.containerd.Containerd;
 import dev.keelson.agent.runtime.containerd.ContainerdConfig;
+import dev.keelson.agent.runtime.containerd.CrictlConfig;
 import dev.keelson.agent.runtime.containerd.NoProxy;
-import dev.keelson.agent.runtime.containerd.OldShims;
-import dev.keelson.agent.runtime.containerd.ToolPaths;
+import dev.keelson.agent.runtime.containerd.ShimReaper;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.VersionResponse;
@@ -135,36 +135,36 @@ final class NodeAgent {
   private final SecureRandom random = new SecureRandom();
   private final Readiness readiness = new Readiness();
   private final AgentMetrics metrics = new AgentMetrics();
-  private final CompletableFuture<Throwable> fault;
-  private final AgentLife life;
+  private final CompletableFuture<Throwable> fatalError;
+  private final AgentLifecycle agentLifecycle;
   private final NodeOffline offline;
 
-  NodeAgent(AgentSettings settings, NodeAccess access, Closer parts, AgentLife life) {
+  NodeAgent(AgentSettings settings, NodeAccess access, Closer parts, AgentLifecycle agentLifecycle) {
     this.settings = settings;
     this.access = access;
     this.client = new RestClient(new MeteredTransport(access.own(), metrics.requests(), ForwardClock.SYSTEM));
     this.cluster = new RestClient(new MeteredTransport(access.cluster(), metrics.requests(), ForwardClock.SYSTEM));
     this.parts = parts;
-    this.life = life;
-    this.fault = life.fault();
-    this.offline = new NodeOffline(settings, life.flags().startsOffline(), client, random, parts);
+    this.agentLifecycle = agentLifecycle;
+    this.fatalError = agentLifecycle.fatalError();
+    this.offline = new NodeOffline(settings, agentLifecycle.flags().startsOffline(), client, random, parts);
   }
 
   /** Runs until a fatal error occurs, even one during the start, and returns that error. */
   Throwable run() throws IOException {
-    Thread.setDefaultUncaughtExceptionHandler(WorkerDeath.handler(fault::complete));
+    Thread.setDefaultUncaughtExceptionHandler(WorkerDeath.handler(fatalError::complete));
     Threads.startPlatform("start", () -> {
       try {
         start();
       } catch (IOException refused) {
-        fault.completeExceptionally(refused);
+        fatalError.completeExceptionally(refused);
       } catch (InterruptedException | CriFailure | RuntimeException | Error broken) {
         LOG.error("Failed to start the agent", broken);
-        fault.complete(broken);
+        fatalError.complete(broken);
       }
     });
     try {
-      return fault.join();
+      return fatalError.join();
     } catch (CompletionException refused) {
       throw new IOException(requireNonNull(refused.getCause()).getMessage(), refused);
     }
@@ -172,70 +172,72 @@ final class NodeAgent {
 
   private void start() throws IOException, InterruptedException, CriFailure {
     var cgroups = prepareMachine();
-    var socket = socket(cgroups);
+    var socket = prepareRuntime(cgroups);
     var cri = parts.add(Cri.open(socket));
     var runtime = RuntimeStart.await(cri, socket, containerdData(), ForwardClock.SYSTEM);
-    var events = recorder();
+    var events = startEventRecorder();
     var archives = importArchives(cri, runtime.getRuntimeName(), socket, events);
     var contents = new CriContents(cri, LOGS, settings.containers().pauseImage(), archives::images);
-    endOldShims(socket, cri, contents);
-    var machine = LinuxMachine.open(MachinePaths.USUAL, settings.data());
+    stopOldShims(socket, cri, contents);
+    var machine = LinuxMachine.open(MachinePaths.DEFAULT, settings.data());
     var allocatable = machine.allocatable(settings.limits().podsMax(), cgroups.reserve(machine));
     var podGroups = cgroups.open(cri, machine);
     var pressures = new AtomicReference<Set<Pressure>>(Set.of());
     var selfTest = new NodeSelfTest(settings, readiness, events);
     var health = parts.add(RuntimeHealth.open(cri, pressures::get, readiness));
     var devices = new NodeDevices(settings, parts, metrics);
-    var fenced = parts.add(NodeFencing.open(settings.name(), life.flags(), podGroups, client, events));
+    var fenced = parts.add(NodeFencing.open(settings.name(), agentLifecycle.flags(), podGroups, client, events));
     var heartbeats = register(machine, runtime, allocatable, health, events, devices.plugins(), fenced);
     health.start(heartbeats::reportNow, new DiskProbe(settings.data()));
     var nodes = watchNodes(heartbeats);
-    var names = NodeDns.start(settings, offline.client(cluster), random, readiness, parts);
-    var equipment = equipment(cri, allocatable, podGroups, devices, fenced);
-    equipment.volumes().reportTo(events, readiness.part("volume setup"));
-    var place = runtimeSettings(machine, runtime.getRuntimeName());
-    var reports = reports();
+    var nodeDns = NodeDns.start(settings, offline.client(cluster), random, readiness, parts);
+    var dependencies = podDependencies(cri, allocatable, podGroups, devices, fenced);
+    dependencies.volumes().reportTo(events, readiness.part("volume setup"));
+    var podSettings = runtimeSettings(machine, runtime.getRuntimeName());
+    var reports = startStatusWriter();
     var mirrors = parts.add(MirrorPods.start(client, () -> ownNode(nodes), reports::offer, ForwardClock.SYSTEM));
-    var statics = parts.add(new StaticPods(settings.manifests(), settings.name(), mirrors, ForwardClock.SYSTEM));
-    life.started();
+    var staticPods = parts.add(new StaticPods(settings.manifests(), settings.name(), mirrors, ForwardClock.SYSTEM));
+    agentLifecycle.notifyReady();
     archives.awaitImported();
-    var admission = new PreemptingAdmission(life.guard(gate(nodes, health, devices)), nodes, settings.name());
-    var node = parts.add(PodNode.start(equipment, place, new PodNode.Dependencies(
-        offline.reports(statics.reports(reports::offer)), events, admission, ForwardClock.SYSTEM, fault::complete)));
-    life.supervise(new NodeShutdown(new PodShutdown(node, cri), readiness, reports, () -> ownNode(nodes),
+    var admission = new PreemptingAdmission(agentLifecycle.rejectDuringShutdown(admissionRules(nodes, health, devices)),
+        nodes, settings.name());
+    var node = parts.add(PodNode.start(dependencies, podSettings, new PodNode.Dependencies(
+        offline.reports(staticPods.reports(reports::offer)), events, admission, ForwardClock.SYSTEM,
+        fatalError::complete)));
+    agentLifecycle.supervise(new NodeShutdown(new PodShutdown(node, cri), readiness, reports, () -> ownNode(nodes),
         new FencedHandover(client, events, nodes.lister()::all)));
-    followPodNetwork(nodes, node);
-    devices.report(heartbeats, nodes, node, equipment.devices());
-    var volumes = NodeVolumes.recover(settings, cluster, new BackupPods(node, equipment));
-    statics.start(node::podChanged);
+    watchPodNetwork(nodes, node);
+    devices.report(heartbeats, nodes, node, dependencies.devices());
+    var volumes = NodeVolumes.recover(settings, cluster, new BackupPods(node, dependencies));
+    staticPods.start(node::podChanged);
 
     // The remaining steps need the API or the saved state. Static pods start first, as one may serve the API.
-    boolean online = awaitCluster(heartbeats, reports, equipment, events, nodes);
-    var network = new Connections(settings, offline.client(cluster), random, events, readiness, fault::complete,
-        offline.current()).open(networkSettings(), nodes, names, selfTest, parts, metrics);
+    boolean online = awaitCluster(heartbeats, reports, dependencies, events, nodes);
+    var network = new NodeNetworking(settings, offline.client(cluster), random, events, readiness, fatalError::complete,
+        offline.current()).open(networkSettings(), nodes, nodeDns, selfTest, parts, metrics);
     if (online) {
       reports.catchUp();
     }
     NodeSharedImages.start(settings, access.own(), archives, online, parts);
-    follow(node, mirrors, network);
-    var pods = new RuntimePods(node, equipment, place);
-    var upkeep = new NodeMaintenance(settings, equipment, pods, contents);
-    offline.awaitCurrent(() -> upkeep.rotateLogs(LOGS));
-    node.complete();
+    watchPods(node, mirrors, network);
+    var pods = new RuntimePods(node, dependencies, podSettings);
+    var maintenance = new NodeMaintenance(settings, dependencies, pods, contents);
+    offline.awaitCurrent(() -> maintenance.rotateLogs(LOGS));
+    node.markSynced();
     fenced.adopt(node.activePods(), podGroups::directory);
     var jobs = volumes.start(client, () -> ownNode(nodes), events, parts);
-    upkeep.start(node, LOGS, events, now -> {
+    maintenance.start(node, LOGS, events, now -> {
       pressures.set(now);
       heartbeats.reportNow();
     }, parts, metrics);
-    startServer(cri, pods, upkeep.stats(machine, parts), podGroups.driver(), nodes, equipment, jobs);
+    startServer(cri, pods, maintenance.stats(machine, parts), podGroups.driver(), nodes, dependencies, jobs);
   }
 
-  private boolean awaitCluster(Heartbeats heartbeats, Reports reports, PodDependencies equipment,
+  private boolean awaitCluster(Heartbeats heartbeats, StatusWriter reports, PodDependencies dependencies,
       EventRecorder events, TypedInformer<Node> nodes) throws CriFailure, InterruptedException {
-    boolean online = offline.awaitCluster(heartbeats, reports, equipment, events);
+    boolean online = offline.awaitCluster(heartbeats, reports, dependencies, events);
     // Not earlier, or the clone of a node would overwrite the original's list of volumes in use.
-    var _ = nodes.listen(equipment.volumes().drivers()::nodeChanged);
+    var _ = nodes.listen(dependencies.volumes().drivers()::nodeChanged);
     return online;
   }
 
@@ -254,13 +256,14 @@ final class NodeAgent {
     return nodes;
   }
 
-  private EventRecorder recorder() {
+  private EventRecorder startEventRecorder() {
     return parts.add(EventWriter.start(client, ForwardClock.SYSTEM))
         .recorder(new EventSource("kubelet", settings.name()));
   }
 
-  private Reports reports() throws IOException {
-    return parts.add(Reports.start(client, REPORTS_IN_FLIGHT, ForwardClock.SYSTEM, settings.data().resolve("reports")));
+  private StatusWriter startStatusWriter() throws IOException {
+    return parts.add(StatusWriter.start(client, REPORTS_IN_FLIGHT, ForwardClock.SYSTEM, settings.data()
+        .resolve("reports")));
   }
 
   private Optional<Path> containerdData() {
@@ -279,7 +282,7 @@ final class NodeAgent {
     var heartbeats = parts.add(Heartbeats.start(client,
         new LiveNode(info, allocatable, machine.ids(), settings.port(), health, events, plugins::counts),
         new StoredRegistration(settings.data(), new RemovedNodes(client), new MachineRouting(List.of())::has,
-            fault::completeExceptionally),
+            fatalError::completeExceptionally),
         fenced, ForwardClock.SYSTEM, random));
     parts.add(fenced.keepLease(heartbeats::renewNow));
     return heartbeats;
@@ -288,7 +291,7 @@ final class NodeAgent {
   private ImageArchives importArchives(Cri cri, String runtimeName, Path socket, EventRecorder events) {
     // First, so that an imported image is not taken for the result of an interrupted pull.
     Pulls.recover(cri, settings.data().resolve(RuntimeSettings.PULL_RECORDS));
-    var store = new CtrImageStore(runtimeName, socket, name -> has(cri, name), cri.images()::sync);
+    var store = new CtrImageStore(runtimeName, socket, name -> hasImage(cri, name), cri.images()::sync);
     var packaged = Optional.ofNullable(System.getProperty("keelson.home")).map(home -> Path.of(home, "share/images"));
     var node = NodeEvents.reference(settings.name());
     return parts.add(ImageArchives.start(packaged, settings.imageDirectory(), NodeSharedImages.directory(settings),
@@ -296,7 +299,7 @@ final class NodeAgent {
         failure -> events.record(node, EventType.WARNING, "FailedToImportImages", failure)));
   }
 
-  private static boolean has(Cri cri, String image) {
+  private static boolean hasImage(Cri cri, String image) {
     try {
       return cri.images().find(image).isPresent();
     } catch (CriFailure _) {
@@ -305,9 +308,9 @@ final class NodeAgent {
   }
 
   /** Does nothing with an external runtime, whose shims are not the agent's. */
-  private void endOldShims(Path socket, Cri cri, CriContents contents) {
+  private void stopOldShims(Path socket, Cri cri, CriContents contents) {
     if (settings.runtime().isEmpty()) {
-      cri.onRemoved(parts.add(OldShims.start(socket, contents::sandboxIds, ForwardClock.SYSTEM))::removed);
+      cri.onRemoved(parts.add(ShimReaper.start(socket, contents::sandboxIds, ForwardClock.SYSTEM))::removed);
     }
   }
 
@@ -318,14 +321,14 @@ final class NodeAgent {
         settings.containers().options().seccompDefault(), settings.containers().options().verifiesPulls());
   }
 
-  private PodDependencies equipment(Cri cri, Map<String, String> allocatable, PodCgroups cgroups,
+  private PodDependencies podDependencies(Cri cri, Map<String, String> allocatable, PodCgroups cgroups,
       NodeDevices devices, FencedPods fenced) throws IOException {
     var commands = new CriCommands(cri);
     var reader = offline.client(client);
     var objects = new ReferencedObjects(reader);
     long memoryBytes = Quantity.parse(allocatable.getOrDefault("memory", "0")).value();
     var volumes = parts.add(Volumes.open(settings.data().resolve("pods"), reader, settings.name(), memoryBytes,
-        ForwardClock.SYSTEM, PluginDirectories.HERE));
+        ForwardClock.SYSTEM, PluginDirectories.DEFAULT));
     var calls = new RuntimeMetrics(ForwardClock.SYSTEM);
     cri.reportTo(calls);
     metrics.add(calls::families);
@@ -336,21 +339,21 @@ final class NodeAgent {
         devices(volumes.drivers(), devices.plugins()), devices.allocations(), podMetrics, fenced);
   }
 
-  private Devices devices(CsiDrivers storage, DevicePlugins plugins) throws IOException {
-    var drivers = parts.add(new Drivers(client, settings.name(), DRIVER_GRACE));
-    parts.add(PluginRegistry.start(PluginDirectories.HERE,
-        Map.of(Drivers.PLUGIN_TYPE, drivers, CsiDrivers.PLUGIN_TYPE, storage, DevicePlugins.PLUGIN_TYPE, plugins)));
+  private DraClaims devices(CsiDrivers storage, DevicePlugins plugins) throws IOException {
+    var drivers = parts.add(new DraDrivers(client, settings.name(), DRIVER_GRACE));
+    parts.add(PluginRegistry.start(PluginDirectories.DEFAULT,
+        Map.of(DraDrivers.PLUGIN_TYPE, drivers, CsiDrivers.PLUGIN_TYPE, storage, DevicePlugins.PLUGIN_TYPE, plugins)));
     drivers.removeStaleSlices();
-    return parts.add(new Devices(settings.data().resolve("devices"), client, drivers));
+    return parts.add(new DraClaims(settings.data().resolve("devices"), client, drivers));
   }
 
   private NetworkSettings networkSettings() {
-    return NetworkSettings.of(settings.name(), Connections.NETWORKS, client, settings.cluster().podMtu());
+    return NetworkSettings.of(settings.name(), NodeNetworking.CNI_CONFIG_DIR, client, settings.cluster().podMtu());
   }
 
-  private Path socket(NodeCgroups cgroups) throws IOException, InterruptedException {
+  private Path prepareRuntime(NodeCgroups cgroups) throws IOException, InterruptedException {
     if (settings.runtime().isPresent()) {
-      ToolPaths.HERE.create(settings.runtime().get());
+      CrictlConfig.HERE.create(settings.runtime().get());
       return settings.runtime().get();
     }
     var root = settings.data().resolve("containerd");
@@ -359,10 +362,10 @@ final class NodeAgent {
         settings.containers().pauseImage(), settings.containers().ociRuntime(), settings.containers().registries())
         .withPlugins(cni.plugins()).withSystemdCgroup(cgroups.isSystemd())
         .withDropIns(settings.containers().dropIns());
-    Tools.HERE.run(config.ociRuntime(), "--version"); // fails early, instead of once for each pod
+    Tools.HOST.run(config.ociRuntime(), "--version"); // fails early, instead of once for each pod
     var noProxy = NoProxy.of(settings.addresses(), settings.cluster().dns());
     parts.add(Containerd.start(config, noProxy, settings.data().resolve("containerd.log")));
-    ToolPaths.HERE.create(config.socket());
+    CrictlConfig.HERE.create(config.socket());
     return config.socket();
   }
 
@@ -371,32 +374,33 @@ final class NodeAgent {
   }
 
   /** Returns the admission checks. Those that need the Node are skipped while it is unknown. */
-  private PodAdmission gate(TypedInformer<Node> nodes, RuntimeHealth health, NodeDevices devices) {
-    boolean confines = AppArmor.isEnabled(MachinePaths.USUAL.sys());
-    return (running, pod) -> OperatingSystem.refusal(pod)
+  private PodAdmission admissionRules(TypedInformer<Node> nodes, RuntimeHealth health, NodeDevices devices) {
+    boolean hasAppArmor = AppArmor.isEnabled(MachinePaths.DEFAULT.sys());
+    return (running, pod) -> PodOsCheck.refusal(pod)
         .or(() -> devices.refusal(running, pod))
         .or(() -> ownNode(nodes).map(node -> devices.remainder(node, pod))
             .flatMap(node -> AdmissionChecks.refusal(node, running, pod, health.pressures())))
         .or(() -> settings.limits().sysctls().refusal(pod))
         .or(() -> health.hasGroupsPolicy().flatMap(supported -> GroupsPolicy.refusal(supported, pod)))
-        .or(() -> AppArmor.refusal(confines, pod))
+        .or(() -> AppArmor.refusal(hasAppArmor, pod))
         .map(refusal -> new Signal.PodRejected(refusal.reason(), refusal.message()));
   }
 
   /** Recreates sandboxes if the node registers again with another pod CIDR. Call it before the network starts. */
-  private void followPodNetwork(TypedInformer<Node> nodes, PodNode node) {
-    var before = FormerNetworks.configured(Connections.NETWORKS);
+  private void watchPodNetwork(TypedInformer<Node> nodes, PodNode node) {
+    var before = FormerNetworks.configured(NodeNetworking.CNI_CONFIG_DIR);
     var _ = nodes.listen((_, after) -> after.filter(object -> object.name().equals(settings.name()))
-        .ifPresent(own -> node.leaveNetworks(FormerNetworks.among(before, own)))); // ends with the informer
+        .ifPresent(own -> node.leaveNetworks(FormerNetworks.formerAmong(before, own)))); // ends with the informer
   }
 
-  private void follow(PodNode node, MirrorPods mirrors, ObjectListener<Pod> network) {
+  private void watchPods(PodNode node, MirrorPods mirrors, ObjectListener<Pod> network) {
     var pods = parts.add(TypedInformer.start(
-        offline.client(client), Pod.TYPE, OfflineStart.podsOf(settings.name()), random, StaticPods::removeMirrorMark));
+        offline.client(client), Pod.TYPE, OfflineStart.podsOf(settings.name()), random,
+        StaticPods::removeSourceAnnotation));
     pods.listen((before, after) -> {
       notify(node::podChanged, before.filter(pod -> !MirrorPods.isMirror(pod)),
           after.filter(pod -> !MirrorPods.isMirror(pod)));
-      notify(mirrors::changed, before.filter(MirrorPods::isMirror), after.filter(MirrorPods::isMirror));
+      notify(mirrors::mirrorChanged, before.filter(MirrorPods::isMirror), after.filter(MirrorPods::isMirror));
     });
     pods.listen(network);
     pods.synced().join();
@@ -409,12 +413,12 @@ final class NodeAgent {
   }
 
   private void startServer(Cri cri, RuntimePods pods, StatsProvider stats, CgroupDriver driver,
-      TypedInformer<Node> nodes, PodDependencies equipment, VolumeService jobs) throws IOException {
-    var volumes = equipment.volumes();
+      TypedInformer<Node> nodes, PodDependencies dependencies, VolumeService jobs) throws IOException {
+    var volumes = dependencies.volumes();
     var credentials = new ServingIdentity(settings);
-    var certificate = parts.add(credentials.certificate(client, life.flags().certificateRequests()));
-    var serverSettings = new NodeServerSettings(settings.name(), credentials.listen(), certificate.initial(),
-        credentials.authorities(), Path.of("/var/log"), credentials.configuration(driver), settings.flags());
+    var certificate = parts.add(credentials.certificate(client, agentLifecycle.flags().certificateRequests()));
+    var serverSettings = new NodeServerSettings(settings.name(), credentials.listenAddress(), certificate.initial(),
+        credentials.caCertificates(), Path.of("/var/log"), credentials.configuration(driver), settings.flags());
     var volumeMetrics = new VolumeMetrics(volumes, ForwardClock.SYSTEM, task -> Threads.startPlatform("claims", task));
     metrics.add(() -> volumeMetrics.read(pods.pods()));
     metrics.add(certificate::metrics);
@@ -422,15 +426,16 @@ final class NodeAgent {
       metrics.add(member::metrics);
     }
     var server = parts.add(NodeServer.open(serverSettings, client, pods, new CriStreams(cri), stats,
-        new MetricSources(metrics::all, equipment.prober()::metrics),
+        new MetricSources(metrics::all, dependencies.prober()::metrics),
         NodeAccess.peerProbes(settings, nodes.lister())::probe, jobs,
         new UpgradeHandler(parts.add(LocalUpgrades.ofThisProcess()), access.own()), ForwardClock.SYSTEM));
-    certificate.start(server::present, () -> settings.external().exclusive(settings.name(), nodes.lister().all()));
+    certificate.start(server::setCertificate, () -> settings.external()
+        .exclusive(settings.name(), nodes.lister().all()));
     for (var follower : access.followRotations(settings, server, certificate, volumes)) {
       parts.add(follower);
       var _ = nodes.listen((_, after) -> after.ifPresent(follower::nodeChanged)); // ends with the informer
     }
-    parts.add(NodeAccess.tunnel(settings, credentials.listen()));
+    parts.add(NodeAccess.tunnel(settings, credentials.listenAddress()));
     LOG.info("Serving the kubelet API (logs, exec, metrics) on port {}", settings.port());
   }
 }

@@ -36,9 +36,9 @@ record NodeBaseline(Baseline stored) {
   static final Path DATA_LINK = RUN.resolve("agent-data");
   static final List<Path> LOG_DIRECTORIES = List.of(NodeAgent.LOGS, LogLinks.of(NodeAgent.LOGS).directory());
   /** Paths that a node creates unless another program has, children first. */
-  private static final List<Path> SHARED = Stream.of(LOG_DIRECTORIES, NetworkRemoval.SHARED_DIRECTORIES,
-      ContainerdRemoval.SHARED_DIRECTORIES, List.of(Connections.NETWORKS, Path.of("/etc/cni"), IptablesRemoval.LOCK))
-      .flatMap(List::stream).toList();
+  private static final List<Path> SHARED_PATHS = Stream.of(LOG_DIRECTORIES, NetworkRemoval.SHARED_DIRECTORIES,
+      ContainerdRemoval.SHARED_DIRECTORIES,
+      List.of(NodeNetworking.CNI_CONFIG_DIR, Path.of("/etc/cni"), IptablesRemoval.LOCK)).flatMap(List::stream).toList();
   private static final Logger LOG = LoggerFactory.getLogger(NodeBaseline.class);
   private static final String PATHS = "paths";
   private static final String KERNEL = "kernelSettings";
@@ -52,7 +52,7 @@ record NodeBaseline(Baseline stored) {
   }
 
   static PodsMount podsMount() {
-    return new PodsMount(new NativeLinux(), PluginDirectories.HERE, RUN.resolve("mounts"));
+    return new PodsMount(new NativeLinux(), PluginDirectories.DEFAULT, RUN.resolve("mounts"));
   }
 
   /** Must run before the agent changes anything. Existing records are kept. */
@@ -77,7 +77,7 @@ record NodeBaseline(Baseline stored) {
     }
     if (!stored.has(Scope.BOOT)) {
       stored.put(Scope.BOOT, PATHS, paths(true));
-      stored.put(Scope.BOOT, KERNEL, KernelDefaults.HERE.read());
+      stored.put(Scope.BOOT, KERNEL, KernelDefaults.HOST.read());
       stored.put(Scope.BOOT, RULES, rules());
     }
     IpSyntax.parse(settings.cluster().dns()).ifPresent(address -> baseline.add(DNS, address.getHostAddress()));
@@ -91,13 +91,13 @@ record NodeBaseline(Baseline stored) {
     stored.put(Scope.DISK, name, values);
   }
 
-  private static List<String> paths(boolean ofBoot) throws IOException {
-    var paths = new ArrayList<>(SHARED);
-    paths.addAll(PluginDirectories.HERE.paths());
-    for (var directory : PodNetwork.isConfigured(Connections.NETWORKS) ? List.<Path>of() : LOG_DIRECTORIES) {
+  private static List<String> paths(boolean bootScope) throws IOException {
+    var paths = new ArrayList<>(SHARED_PATHS);
+    paths.addAll(PluginDirectories.DEFAULT.paths());
+    for (var directory : PodNetwork.isConfigured(NodeNetworking.CNI_CONFIG_DIR) ? List.<Path>of() : LOG_DIRECTORIES) {
       paths.addAll(OwnedFiles.entries(directory)); // on an existing node, the logs are the agent's own
     }
-    return paths.stream().filter(path -> scope(path).equals(Scope.BOOT) == ofBoot)
+    return paths.stream().filter(path -> scope(path).equals(Scope.BOOT) == bootScope)
         .filter(path -> Files.exists(path, LinkOption.NOFOLLOW_LINKS)).map(Path::toString).toList();
   }
 
@@ -106,11 +106,11 @@ record NodeBaseline(Baseline stored) {
   }
 
   private static List<String> rules() throws IOException, InterruptedException {
-    if (Files.exists(Connections.DNS_HANDOVER) || Files.exists(NodeAgent.CONTAINERD_STATE)) {
+    if (Files.exists(NodeNetworking.DNS_HANDOVER) || Files.exists(NodeAgent.CONTAINERD_STATE)) {
       return List.of(); // the rules are from an agent of an earlier release
     }
     try {
-      return TableRemoval.present(Tools.HERE);
+      return TableRemoval.present(Tools.HOST);
     } catch (ToolFailure unusable) {
       return List.of(); // the parts that need nft report it
     }
@@ -122,16 +122,16 @@ record NodeBaseline(Baseline stored) {
 
   /** Returns the shared paths that are known not to have existed before the node, children first. */
   List<Path> newPaths() {
-    return SHARED.stream().filter(path -> stored.has(scope(path)) && !had(path)).toList();
+    return SHARED_PATHS.stream().filter(path -> stored.has(scope(path)) && !existedBefore(path)).toList();
   }
 
   /** Whether the path existed before the node. */
-  boolean had(Path path) {
+  boolean existedBefore(Path path) {
     return stored.list(scope(path), PATHS).contains(path.toString());
   }
 
   /** Whether an agent has run since the machine booted. */
-  boolean isOfThisBoot() {
+  boolean ranSinceBoot() {
     return stored.has(Scope.BOOT);
   }
 

@@ -22,24 +22,24 @@ import org.slf4j.LoggerFactory;
 /** Sets up the cgroups of a node, with the same driver for agent and container runtime. */
 final class NodeCgroups {
   private static final Logger LOG = LoggerFactory.getLogger(NodeCgroups.class);
-  private static final Path PROC = MachinePaths.USUAL.proc();
+  private static final Path PROC = MachinePaths.DEFAULT.proc();
 
   private final AgentSettings settings;
   private final DriverChoice choice;
   /** The driver of the agent's own containerd; empty with {@code --runtime-endpoint}. */
-  private final Optional<CgroupDriver> own;
+  private final Optional<CgroupDriver> ownDriver;
 
   /** Changes nothing yet. Throws with cause and remedy if this machine cannot run pods with these settings. */
   NodeCgroups(AgentSettings settings) throws IOException {
     this.settings = settings;
     this.choice = DriverChoice.read(Path.of("/"), settings.cgroups().driver());
-    this.own = settings.runtime().isPresent()
-        ? Optional.empty() : Optional.of(choice.forOwnRuntime(settings.containers().ociRuntime()));
+    this.ownDriver = settings.runtime().isPresent()
+        ? Optional.empty() : Optional.of(choice.forManagedRuntime(settings.containers().ociRuntime()));
   }
 
   /** Whether the agent's own containerd uses the systemd driver. */
   boolean isSystemd() {
-    return own.equals(Optional.of(CgroupDriver.SYSTEMD));
+    return ownDriver.equals(Optional.of(CgroupDriver.SYSTEMD));
   }
 
   /** Returns the resources that pods may not use. */
@@ -51,12 +51,12 @@ final class NodeCgroups {
 
   /** The runtime must be responding. */
   PodCgroups open(Cri cri, LinuxMachine machine) throws IOException, InterruptedException, CriFailure {
-    var driver = own.isPresent() ? own.get() : choice.forOtherRuntime(RuntimeCgroupDriver.of(cri));
+    var driver = ownDriver.isPresent() ? ownDriver.get() : choice.forExternalRuntime(RuntimeCgroupDriver.of(cri));
     LOG.info("Using the cgroup driver {}", driver);
     var reserve = reserve(machine);
     Map<String, String> limits = new HashMap<>(machine.allocatable(settings.limits().podsMax(), reserve));
     machine.allocatableProcesses(reserve).ifPresent(count -> limits.put("pid", Long.toString(count)));
-    CgroupRemoval.of(Mount.table(PROC.resolve("self/mountinfo"))).removeAllBut(driver);
+    CgroupRemoval.of(Mount.readTable(PROC.resolve("self/mountinfo"))).removeAllBut(driver);
     return switch (driver) {
       case CGROUPFS -> PodCgroups.open(PROC, limits, reserve.memoryFree(), settings.limits().podPidsMax());
       case SYSTEMD -> PodCgroups.openSlices(PROC, limits, reserve.memoryFree(), settings.limits().podPidsMax());

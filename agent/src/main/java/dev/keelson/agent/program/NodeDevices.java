@@ -1,7 +1,7 @@
 package dev.keelson.agent.program;
 
 import dev.keelson.agent.admission.AdmissionChecks.Refusal;
-import dev.keelson.agent.device.Devices;
+import dev.keelson.agent.device.DraClaims;
 import dev.keelson.agent.device.plugin.AllocationFailure;
 import dev.keelson.agent.device.plugin.Allocations;
 import dev.keelson.agent.device.plugin.DeviceAdmission;
@@ -32,11 +32,11 @@ final class NodeDevices {
     this.parts = parts;
     this.metrics = metrics;
     var directory = settings.data().resolve("devices");
-    var plugins = parts.add(new DevicePlugins(directory.resolve("resources"), DevicePlugins.Timeouts.USUAL));
+    var plugins = parts.add(new DevicePlugins(directory.resolve("resources"), DevicePlugins.Timeouts.DEFAULT));
     this.allocations = new Allocations(directory.resolve("pods"), plugins, ForwardClock.SYSTEM);
     metrics.add(plugins::families);
     metrics.add(allocations::families);
-    parts.add(RegistrationService.start(PluginDirectories.HERE.devicePlugins(), plugins));
+    parts.add(RegistrationService.start(PluginDirectories.DEFAULT.devicePlugins(), plugins));
   }
 
   Allocations allocations() {
@@ -52,13 +52,13 @@ final class NodeDevices {
         .map(message -> new Refusal(AllocationFailure.REJECTED, message));
   }
 
-  /** See {@link DeviceAdmission#remainder}. */
+  /** See {@link DeviceAdmission#withoutPluginResources}. */
   Node remainder(Node node, Pod pod) {
-    return new DeviceAdmission(allocations).remainder(node, pod);
+    return new DeviceAdmission(allocations).withoutPluginResources(node, pod);
   }
 
   /** Reports devices in the statuses of the node and its pods, and in the pod resources API. */
-  void report(Heartbeats heartbeats, TypedInformer<Node> nodes, PodNode node, Devices claims) {
+  void report(Heartbeats heartbeats, TypedInformer<Node> nodes, PodNode node, DraClaims claims) {
     plugins().onChange(heartbeats::reportNow);
     plugins().onChange(node::devicesChanged);
     heartbeats.reportNow(); // for the plugins that have registered already
@@ -66,6 +66,6 @@ final class NodeDevices {
         .ifPresent(allocations::nodeChanged)); // ends with the informer
     var service = new PodResourcesService(node::activePods, allocations, claims);
     metrics.add(service::families);
-    parts.add(UnixServer.start(PluginDirectories.HERE.podResources().resolve("kubelet.sock"), service));
+    parts.add(UnixServer.start(PluginDirectories.DEFAULT.podResources().resolve("kubelet.sock"), service));
   }
 }

@@ -25,13 +25,13 @@ import org.slf4j.LoggerFactory;
 final class NodeDisks {
   private static final Logger LOG = LoggerFactory.getLogger(NodeDisks.class);
 
-  private final Consumer<Set<Pressure>> pressed;
-  private Set<Pressure> ofEviction = Set.of();
+  private final Consumer<Set<Pressure>> onPressure;
+  private Set<Pressure> fromEviction = Set.of();
   private boolean logsFull;
 
-  /** @param pressed is called with the resources that are short, whenever they may have changed */
-  NodeDisks(Consumer<Set<Pressure>> pressed) {
-    this.pressed = pressed;
+  /** @param onPressure is called with the resources that are short, whenever they may have changed */
+  NodeDisks(Consumer<Set<Pressure>> onPressure) {
+    this.onPressure = onPressure;
   }
 
   /** Returns a directory on the runtime's image file system, or {@code data} if that is not visible here. */
@@ -55,30 +55,30 @@ final class NodeDisks {
       LOG.warn("Failed to find the file system of {}: {}", logs, Causes.of(failed));
     }
     return Optional.of(new LogDisk(logs, new NativeLinux()::space,
-        size -> Threshold.least(settings.limits().eviction().hard(), Resource.DISK, size).value(), problem -> {
+        size -> Threshold.minimumFree(settings.limits().eviction().hard(), Resource.DISK, size).value(), problem -> {
           problem.ifPresent(text -> {
             LOG.warn("{}", text);
             events.record(NodeEvents.reference(settings.name()), EventType.WARNING, "LogDiskFull", text);
           });
-          logsFull(problem.isPresent());
+          setLogsFull(problem.isPresent());
         }));
   }
 
-  synchronized void evictionPressures(Set<Pressure> pressures) {
-    ofEviction = pressures;
+  synchronized void setEvictionPressures(Set<Pressure> pressures) {
+    fromEviction = pressures;
     report();
   }
 
-  synchronized void logsFull(boolean full) {
+  synchronized void setLogsFull(boolean full) {
     logsFull = full;
     report();
   }
 
   private void report() {
-    var all = new HashSet<>(ofEviction);
+    var all = new HashSet<>(fromEviction);
     if (logsFull) {
       all.add(Pressure.DISK);
     }
-    pressed.accept(Set.copyOf(all));
+    onPressure.accept(Set.copyOf(all));
   }
 }

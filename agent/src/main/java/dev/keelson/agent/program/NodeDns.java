@@ -1,11 +1,11 @@
 package dev.keelson.agent.program;
 
 import dev.keelson.agent.network.dns.DnsProgram;
-import dev.keelson.agent.network.dns.DnsReplacement;
 import dev.keelson.agent.network.dns.DnsSettings;
 import dev.keelson.agent.network.dns.DnsSwitch;
+import dev.keelson.agent.network.dns.ExternalDnsCheck;
 import dev.keelson.agent.network.proxy.EarlyDnsRedirect;
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
@@ -30,7 +30,7 @@ import java.util.random.RandomGenerator;
  * @param server empty without cluster DNS
  * @param firstStart completes when the server knows the services; empty if the server of an earlier agent still runs
  */
-record NodeDns(ServiceBook services, Optional<DnsSettings> settings, Optional<DnsSwitch> server,
+record NodeDns(ServiceCache services, Optional<DnsSettings> settings, Optional<DnsSwitch> server,
     Optional<CompletableFuture<Void>> firstStart) {
   /** A marker file in the data directory that exists while the cluster has {@code --disable=dns}. */
   static final String DISABLED_FILE = "dns-disabled";
@@ -40,14 +40,14 @@ record NodeDns(ServiceBook services, Optional<DnsSettings> settings, Optional<Dn
   static NodeDns start(AgentSettings agent, ApiClient client, RandomGenerator random, Readiness readiness,
       Closer parts) throws IOException, InterruptedException {
     var cluster = agent.cluster();
-    var services = parts.add(ServiceBook.start(client, random));
+    var services = parts.add(ServiceCache.start(client, random));
     if (cluster.dns().isEmpty()) {
-      DnsProgram.stop(Connections.DNS_HANDOVER);
+      DnsProgram.stop(NodeNetworking.DNS_HANDOVER);
       return new NodeDns(services, Optional.empty(), Optional.empty(), Optional.empty());
     }
     var settings = DnsSettings.of(cluster.dns(), cluster.domain(), cluster.resolvers());
-    boolean running = Files.exists(Connections.DNS_HANDOVER);
-    var server = parts.add(new DnsSwitch(settings, DnsMain.class, Connections.DNS_HANDOVER,
+    boolean running = Files.exists(NodeNetworking.DNS_HANDOVER);
+    var server = parts.add(new DnsSwitch(settings, DnsMain.class, NodeNetworking.DNS_HANDOVER,
         agent.data().resolve(DISABLED_FILE), services, readiness.part("cluster DNS")));
     if (server.resume()) {
       EarlyDnsRedirect.write(settings.tools(), settings.address());
@@ -57,7 +57,7 @@ record NodeDns(ServiceBook services, Optional<DnsSettings> settings, Optional<Dn
   }
 
   /** Turns the server off and on as the node's annotation says, until the informer is closed. */
-  void follow(TypedInformer<Node> nodes, String nodeName) {
+  void watchNode(TypedInformer<Node> nodes, String nodeName) {
     var _ = nodes.listen((_, after) -> {
       if (server.isPresent() && after.isPresent() && after.get().name().equals(nodeName)) {
         var _ = server.get().set(ClusterNetwork.of(after.get()).dns());
@@ -75,8 +75,8 @@ record NodeDns(ServiceBook services, Optional<DnsSettings> settings, Optional<Dn
   }
 
   /** Returns a check of whether the cluster has DNS pods of its own at present. */
-  BooleanSupplier replacement() {
-    return address().<BooleanSupplier>map(own -> new DnsReplacement(services, own.getAddress()))
+  BooleanSupplier replacementCheck() {
+    return address().<BooleanSupplier>map(own -> new ExternalDnsCheck(services, own.getAddress()))
         .orElse(() -> false);
   }
 

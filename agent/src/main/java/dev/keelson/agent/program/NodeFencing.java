@@ -17,7 +17,7 @@ final class NodeFencing {
 
   private NodeFencing() {}
 
-  static FencedPods open(String node, LifeFlags flags, PodCgroups cgroups, ApiClient client, EventRecorder events)
+  static FencedPods open(String node, LifecycleFlags flags, PodCgroups cgroups, ApiClient client, EventRecorder events)
       throws IOException {
     var program = Path.of(System.getProperty("keelson.home", ""), "lib/native/keelson-guard").toAbsolutePath();
     var guard = new GuardProcess(program, DIRECTORY, WatchdogDevice.choose(flags.watchdog(), Path.of("/")));

@@ -5,9 +5,9 @@ import dev.keelson.agent.eviction.LocalNodeView;
 import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.node.NodeEvents;
 import dev.keelson.agent.node.Pressure;
-import dev.keelson.agent.node.machine.Gauge;
 import dev.keelson.agent.node.machine.LinuxMachine;
 import dev.keelson.agent.node.machine.MachinePaths;
+import dev.keelson.agent.node.machine.ResourceMeter;
 import dev.keelson.agent.runtime.PodNode;
 import dev.keelson.agent.runtime.RuntimePods;
 import dev.keelson.agent.runtime.container.PodDependencies;
@@ -35,7 +35,7 @@ final class NodeMaintenance {
   private final PodDependencies podDependencies;
   private final RuntimePods runtimePods;
   private final RuntimeContents runtimeContents;
-  private final Gauge gauge;
+  private final ResourceMeter gauge;
 
   NodeMaintenance(AgentSettings settings, PodDependencies podDependencies, RuntimePods runtimePods,
       RuntimeContents runtimeContents) {
@@ -43,43 +43,43 @@ final class NodeMaintenance {
     this.podDependencies = podDependencies;
     this.runtimePods = runtimePods;
     this.runtimeContents = runtimeContents;
-    this.gauge = new Gauge(MachinePaths.USUAL, new NativeLinux(), settings.data(),
+    this.gauge = new ResourceMeter(MachinePaths.DEFAULT, new NativeLinux(), settings.data(),
         NodeDisks.images(podDependencies.cri(), settings.data()));
   }
 
   /**
    * Starts garbage collection and eviction. Every pod of the API must be known.
    *
-   * @param pressed is called with the resources that are short, whenever they change
+   * @param onPressure is called with the resources that are short, whenever they change
    */
-  void start(PodNode node, Path logs, EventRecorder events, Consumer<Set<Pressure>> pressed, Closer parts,
+  void start(PodNode node, Path logs, EventRecorder events, Consumer<Set<Pressure>> onPressure, Closer parts,
       AgentMetrics metrics) {
-    var disks = new NodeDisks(pressed);
+    var disks = new NodeDisks(onPressure);
     var garbageCollector = parts.add(GarbageCollector.start(
-        runtimeContents, podDependencies.cgroups(), gauge, this::podUids, collection(logs),
+        runtimeContents, podDependencies.cgroups(), gauge, this::podUids, gcSettings(logs),
         disks.logs(logs, settings, events), ForwardClock.SYSTEM));
     var dependencies =
         new LocalNodeView(gauge, podDependencies.cgroups(), disk(), garbageCollector, this::running);
     Consumer<String> reclaiming = resource -> events.record(NodeEvents.reference(settings.name()), EventType.WARNING,
         "EvictionThresholdMet", "Attempting to reclaim " + resource);
-    var evictor = parts.add(Evictor.start(dependencies, settings.limits().eviction(), node::refuse, reclaiming,
-        disks::evictionPressures, ForwardClock.SYSTEM));
+    var evictor = parts.add(Evictor.start(dependencies, settings.limits().eviction(), node::evict, reclaiming,
+        disks::setEvictionPressures, ForwardClock.SYSTEM));
     metrics.add(evictor::metrics);
   }
 
   /** Starts only log rotation, which is safe while pods are unknown. */
   GarbageCollector rotateLogs(Path logs) {
     return GarbageCollector.rotateLogs(
-        runtimeContents, podDependencies.cgroups(), gauge, collection(logs), ForwardClock.SYSTEM);
+        runtimeContents, podDependencies.cgroups(), gauge, gcSettings(logs), ForwardClock.SYSTEM);
   }
 
-  private GarbageCollectionSettings collection(Path logs) {
-    return settings.containers().options().collection(logs, settings.data().resolve("reserve"));
+  private GarbageCollectionSettings gcSettings(Path logs) {
+    return settings.containers().options().gcSettings(logs, settings.data().resolve("reserve"));
   }
 
   StatsProvider stats(LinuxMachine machine, Closer parts) {
-    var about = new NodeStatsProvider.About(
-        settings.name(), MachinePaths.USUAL.proc(), machine.processors(), machine.memoryBytes(),
+    var about = new NodeStatsProvider.NodeDescription(
+        settings.name(), MachinePaths.DEFAULT.proc(), machine.processors(), machine.memoryBytes(),
         ForwardClock.SYSTEM.instant());
     var cgroups = podDependencies.cgroups();
     var history = parts.add(UsageHistory.start(cgroups::nodeUsage, ForwardClock.SYSTEM));
@@ -95,6 +95,6 @@ final class NodeMaintenance {
   }
 
   private Collection<Pod> running() {
-    return runtimePods.pods().stream().filter(pod -> !PodPhases.isEnded(pod)).toList();
+    return runtimePods.pods().stream().filter(pod -> !PodPhases.isTerminal(pod)).toList();
   }
 }

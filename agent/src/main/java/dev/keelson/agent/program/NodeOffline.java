@@ -7,7 +7,7 @@ import dev.keelson.agent.offline.OfflineStart;
 import dev.keelson.agent.offline.StateFile;
 import dev.keelson.agent.pod.lifecycle.LostPods;
 import dev.keelson.agent.pod.lifecycle.Report;
-import dev.keelson.agent.pod.lifecycle.Reports;
+import dev.keelson.agent.pod.lifecycle.StatusWriter;
 import dev.keelson.agent.pod.staticpod.MirrorPods;
 import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.container.PodDependencies;
@@ -46,16 +46,16 @@ final class NodeOffline {
   private final String nodeName;
   private final Closer parts;
   private final OfflineStart start;
-  private final LostPods lost;
+  private final LostPods lostPods;
   private final CompletableFuture<Void> timeout = new CompletableFuture<>();
 
   NodeOffline(AgentSettings settings, boolean enabled, ApiClient client, SecureRandom random, Closer parts) {
     this.nodeName = settings.name();
     this.parts = parts;
-    this.lost = new LostPods(client, nodeName, ForwardClock.SYSTEM);
+    this.lostPods = new LostPods(client, nodeName, ForwardClock.SYSTEM);
     // The CAs are read for each write. After their rotation, a new annotation of the Node causes a write.
     var file = new StateFile(settings.data(),
-        () -> settings.name() + "\n" + Certificates.pem(new ServingIdentity(settings).authorities()), random);
+        () -> settings.name() + "\n" + Certificates.pem(new ServingIdentity(settings).caCertificates()), random);
     this.start = parts.add(enabled && !Files.exists(settings.data().resolve(StoredRegistration.REMOVED_FILE))
         ? OfflineStart.open(file, nodeName, client) : OfflineStart.disabled(file, nodeName, client));
     var _ = timeout.completeOnTimeout(null, SERVER_WAIT.toMillis(), TimeUnit.MILLISECONDS);
@@ -66,9 +66,9 @@ final class NodeOffline {
     return start.client(api);
   }
 
-  /** See {@link OfflineStart#current}. */
+  /** See {@link OfflineStart#upToDate}. */
   CompletableFuture<Void> current() {
-    return start.current();
+    return start.upToDate();
   }
 
   BiConsumer<ObjectKey, Report> reports(BiConsumer<ObjectKey, Report> next) {
@@ -76,15 +76,15 @@ final class NodeOffline {
   }
 
   /** Returns true when the node has registered, or false when it runs from its saved state instead. */
-  boolean awaitCluster(Heartbeats heartbeats, Reports reports, PodDependencies equipment, EventRecorder events)
+  boolean awaitCluster(Heartbeats heartbeats, StatusWriter reports, PodDependencies dependencies, EventRecorder events)
       throws CriFailure, InterruptedException {
     reports.inherited().forEach(start::reported);
-    var inventory = Inventory.read(equipment.cri());
+    var inventory = Inventory.read(dependencies.cri());
     var summary = start.begin(inventory.sandboxes().stream().map(Inventory::podUid)
         .filter(uid -> inventory.sandbox(uid).isPresent()).collect(Collectors.toSet()), timeout);
     if (summary.isEmpty()) {
       awaitRegistered(heartbeats);
-      lost.markUnready(pod -> !MirrorPods.isMirror(pod) && inventory.sandbox(pod.uid()).isEmpty());
+      lostPods.markUnready(pod -> !MirrorPods.isMirror(pod) && inventory.sandbox(pod.uid()).isEmpty());
       return true;
     }
     LOG.info("No API server is reachable; {}", summary.get());
@@ -99,7 +99,7 @@ final class NodeOffline {
         events.record(NodeEvents.reference(nodeName), EventType.WARNING, "StartedOffline",
             "Node %s reached no API server for %d s after its start; %s".formatted(nodeName,
                 Duration.between(since, ForwardClock.SYSTEM.instant()).plus(SERVER_WAIT).toSeconds(), summary.get()));
-        equipment.volumes().renewTokens();
+        dependencies.volumes().renewTokens();
       } catch (IOException failed) {
         LOG.info("Failed to replace a saved service account token; will retry: {}", failed.getMessage());
       }

@@ -22,10 +22,10 @@ import dev.keelson.agent.offline.StateFile;
 import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.runtime.archive.SharedArchives;
 import dev.keelson.agent.runtime.containerd.ContainerdRemoval;
-import dev.keelson.agent.runtime.containerd.ToolPaths;
+import dev.keelson.agent.runtime.containerd.CrictlConfig;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
-import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.agent.volume.home.VolumeHomes;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ public final class NodeReset {
   /** Lets a database in a hostPath volume close its files. */
   private static final Duration POD_GRACE = Duration.ofSeconds(2);
   /** The DNS address to assume if the agent recorded none. */
-  private static final List<String> USUAL_DNS = List.of("10.96.0.10");
+  private static final List<String> DEFAULT_DNS = List.of("10.96.0.10");
 
   private final Linux linux = new NativeLinux();
   private final OwnedFiles files = new OwnedFiles(linux);
@@ -82,8 +82,8 @@ public final class NodeReset {
    * distribution.
    */
   public boolean isNode() {
-    return baseline.exists() || PodNetwork.isConfigured(Connections.NETWORKS)
-        || Files.exists(NodeAgent.CONTAINERD_STATE) || Files.exists(Connections.DNS_HANDOVER);
+    return baseline.exists() || PodNetwork.isConfigured(NodeNetworking.CNI_CONFIG_DIR)
+        || Files.exists(NodeAgent.CONTAINERD_STATE) || Files.exists(NodeNetworking.DNS_HANDOVER);
   }
 
   /** Removes the processes, mounts and control groups of pods, containerd, the DNS server and the guard. */
@@ -92,7 +92,7 @@ public final class NodeReset {
     for (var socket : baseline.otherRuntimes()) {
       removeSandboxes(socket, pods);
     }
-    DnsRemoval.stop(DnsMain.class, Connections.DNS_HANDOVER);
+    DnsRemoval.stop(DnsMain.class, NodeNetworking.DNS_HANDOVER);
     containerd.stopDaemon();
     var groups = CgroupRemoval.of(linux.mounts());
     // A process may start others until it is killed.
@@ -114,13 +114,13 @@ public final class NodeReset {
     for (var data : dataDirectories) {
       if (Files.exists(data.resolve("lock"))) {
         files.unmountBelow(data.resolve("pods"));
-        Homes.unmountImages(data.resolve("volumes"), linux);
+        VolumeHomes.unmountImages(data.resolve("volumes"), linux);
         files.unmountBelow(data.resolve("containerd/tmpmounts"));
         files.unmountBelow(data.resolve("containerd/io.containerd.grpc.v1.cri"));
       }
     }
     NodeBaseline.podsMount().remove();
-    PluginDirectories.HERE.removeVolumes(files, pods, baseline::had);
+    PluginDirectories.DEFAULT.removeVolumes(files, pods, baseline::existedBefore);
   }
 
   private Set<String> podUids() throws IOException {
@@ -148,15 +148,15 @@ public final class NodeReset {
 
   /** Removes devices, addresses, routes and rules, and restores the kernel's settings. */
   public void removeNetwork() throws IOException, InterruptedException {
-    BalancerRemoval.remove(Tools.HERE);
-    DnsRemoval.release(Tools.HERE, baseline.exists() ? baseline.dnsAddresses() : USUAL_DNS);
-    if (baseline.exists() && !baseline.isOfThisBoot()) {
+    BalancerRemoval.remove(Tools.HOST);
+    DnsRemoval.release(Tools.HOST, baseline.exists() ? baseline.dnsAddresses() : DEFAULT_DNS);
+    if (baseline.exists() && !baseline.ranSinceBoot()) {
       return; // the reboot removed the node's devices and rules, so any with such names belong to others
     }
-    NetworkRemoval.removeDevices(Tools.HERE);
-    IptablesRemoval.remove(Tools.HERE, baseline.formerRules());
-    TableRemoval.remove(Tools.HERE, baseline.formerRules());
-    var devices = KernelDefaults.HERE.restore(baseline.kernelSettings());
+    NetworkRemoval.removeDevices(Tools.HOST);
+    IptablesRemoval.remove(Tools.HOST, baseline.formerRules());
+    TableRemoval.remove(Tools.HOST, baseline.formerRules());
+    var devices = KernelDefaults.HOST.restore(baseline.kernelSettings());
     if (!devices.isEmpty()) {
       notices.accept("Left IP forwarding on, because " + String.join(", ", devices) + " appeared after the node and"
           + " may need it; \"sysctl net.ipv4.ip_forward=0\" turns it off.");
@@ -167,14 +167,14 @@ public final class NodeReset {
   public void removeFiles() throws IOException {
     for (var directory : NodeBaseline.LOG_DIRECTORIES) {
       for (var log : OwnedFiles.entries(directory)) {
-        if (!baseline.had(log)) {
+        if (!baseline.existedBefore(log)) {
           files.delete(log);
         }
       }
     }
-    NetworkRemoval.removeFiles(files, Connections.NETWORKS, containerd.resources());
-    ToolPaths.HERE.remove();
-    PluginDirectories.HERE.remove(files, baseline::had, notices);
+    NetworkRemoval.removeFiles(files, NodeNetworking.CNI_CONFIG_DIR, containerd.resources());
+    CrictlConfig.HERE.remove();
+    PluginDirectories.DEFAULT.remove(files, baseline::existedBefore, notices);
     for (var path : baseline.newPaths()) {
       try {
         Files.deleteIfExists(path);
@@ -187,7 +187,7 @@ public final class NodeReset {
   }
 
   /** Removes the last records. Call it after the data directories are deleted. */
-  public void forget() throws IOException {
+  public void removeRecords() throws IOException {
     Files.deleteIfExists(NodeSelfTest.FAILURE_MARKER);
     Files.deleteIfExists(NodeBaseline.DATA_LINK);
     files.deleteIfEmpty(NodeBaseline.RUN);

@@ -32,7 +32,7 @@ final class NodeSelfTest {
 
   private final String nodeName;
   private final Readiness readiness;
-  private final Runnable decided;
+  private final Runnable onFirstResult;
 
   /**
    * Call before the node reports its status. A new node, and one that failed under the previous agent, is not Ready
@@ -42,8 +42,8 @@ final class NodeSelfTest {
     this.nodeName = settings.name();
     this.readiness = readiness;
     boolean isNew = !Files.exists(settings.data().resolve(StoredRegistration.UID_FILE))
-        && !PodNetwork.isConfigured(Connections.NETWORKS);
-    this.decided = isNew || Files.exists(FAILURE_MARKER)
+        && !PodNetwork.isConfigured(NodeNetworking.CNI_CONFIG_DIR);
+    this.onFirstResult = isNew || Files.exists(FAILURE_MARKER)
         ? readiness.waitFor("the network self-test has not passed yet") : () -> { };
     readiness.onFailure(message ->
         events.record(NodeEvents.reference(nodeName), EventType.WARNING, "SelfTestFailed", message));
@@ -51,15 +51,15 @@ final class NodeSelfTest {
 
   /** Starts the test. {@code network} completes when pods can be attached. */
   SelfTest start(NetworkSettings podNetwork, TypedInformer<Node> nodes, NodeDns dns, CompletableFuture<Void> network) {
-    var replacement = dns.replacement();
+    var replacement = dns.replacementCheck();
     // A loopback address serves only pods with hostNetwork.
     var server = dns.settings().filter(own -> !own.address().getAddress().isLoopbackAddress())
         .map(own -> new SelfTestSettings.Dns(own.address(), own.domain(), DatagramChannel::open));
     var settings = new SelfTestSettings(PodNetwork.configuration(podNetwork.directories().configurations()),
         podNetwork.addressStores(), FAILURE_MARKER, server,
         () -> scope(nodes.lister().get(ObjectKey.of(nodeName)), replacement.getAsBoolean()),
-        SelfTestSettings.Timing.DEFAULT, Tools.HERE);
-    var start = new SelfTest.Start(network, dns.listening(), decided);
+        SelfTestSettings.Timing.DEFAULT, Tools.HOST);
+    var start = new SelfTest.Start(network, dns.listening(), onFirstResult);
     return SelfTest.start(settings, start, readiness, ForwardClock.SYSTEM, new SecureRandom());
   }
 

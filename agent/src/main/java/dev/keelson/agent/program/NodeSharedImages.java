@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class NodeSharedImages {
   private static final Logger LOG = LoggerFactory.getLogger(NodeSharedImages.class);
   /** How long the first pods of a new node wait, so that they do not ask a registry for an image that is coming. */
-  private static final Duration FIRST_FETCH_MAX = Duration.ofMinutes(1);
+  private static final Duration FIRST_FETCH_TIMEOUT = Duration.ofMinutes(1);
 
   private NodeSharedImages() {}
 
@@ -45,7 +45,7 @@ final class NodeSharedImages {
           patch.editMetadata().editAnnotations().put(ImageReport.ANNOTATION, report.text());
           client.sendPatch(Node.TYPE, ObjectKey.of(settings.name()), Patch.merge(patch));
         }));
-    if (isNew && online && !follower.awaitAttempt(FIRST_FETCH_MAX)) {
+    if (isNew && online && !follower.awaitAttempt(FIRST_FETCH_TIMEOUT)) {
       LOG.info("Starting pods while images are still being fetched from the servers");
     }
   }
@@ -53,7 +53,7 @@ final class NodeSharedImages {
   private static long reserve(AgentSettings settings, long capacity) {
     var policy = settings.limits().eviction();
     var thresholds = Stream.concat(policy.hard().stream(), policy.soft().stream()).toList();
-    return Math.max(Threshold.least(thresholds, Resource.DISK, capacity).value(),
-        Threshold.least(thresholds, Resource.IMAGE_DISK, capacity).value());
+    return Math.max(Threshold.minimumFree(thresholds, Resource.DISK, capacity).value(),
+        Threshold.minimumFree(thresholds, Resource.IMAGE_DISK, capacity).value());
   }
 }

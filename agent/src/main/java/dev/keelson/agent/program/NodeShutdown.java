@@ -3,7 +3,7 @@ package dev.keelson.agent.program;
 import dev.keelson.agent.admission.PodPriority;
 import dev.keelson.agent.fencing.FencedHandover;
 import dev.keelson.agent.node.readiness.Readiness;
-import dev.keelson.agent.pod.lifecycle.Reports;
+import dev.keelson.agent.pod.lifecycle.StatusWriter;
 import dev.keelson.agent.runtime.PodShutdown;
 import dev.keelson.base.worker.Wait;
 import dev.keelson.base.worker.Workers;
@@ -19,21 +19,21 @@ import org.slf4j.LoggerFactory;
  *
  * @param stored the node's object as the API has it
  */
-record NodeShutdown(PodShutdown pods, Readiness readiness, Reports reports, Supplier<Optional<Node>> stored,
+record NodeShutdown(PodShutdown pods, Readiness readiness, StatusWriter reports, Supplier<Optional<Node>> stored,
     FencedHandover handover) {
   private static final Logger LOG = LoggerFactory.getLogger(NodeShutdown.class);
   private static final Duration RELEASE_PERIOD = Duration.ofMillis(200);
   /** Short, because the API servers may be shutting down too. */
-  private static final Duration REPORT_MAX = Duration.ofSeconds(5);
-  private static final Wait REPORT_WAIT = Wait.atMost(REPORT_MAX).every(Duration.ofMillis(50));
+  private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(5);
+  private static final Wait REPORT_WAIT = Wait.atMost(REPORT_TIMEOUT).every(Duration.ofMillis(50));
 
   /** Returns the longest time that {@link #run} takes. */
-  static Duration limit(LifeFlags.GracePeriods periods) {
-    return periods.ordinary().plus(periods.critical()).plus(PodShutdown.KILL_MAX.multipliedBy(2))
-        .plus(PodShutdown.REMOVAL_MAX).plus(REPORT_MAX.multipliedBy(3));
+  static Duration limit(LifecycleFlags.GracePeriods periods) {
+    return periods.ordinary().plus(periods.critical()).plus(PodShutdown.KILL_TIMEOUT.multipliedBy(2))
+        .plus(PodShutdown.REMOVAL_TIMEOUT).plus(REPORT_TIMEOUT.multipliedBy(3));
   }
 
-  void run(LifeFlags.GracePeriods periods) throws InterruptedException {
+  void run(LifecycleFlags.GracePeriods periods) throws InterruptedException {
     LOG.info("The machine is shutting down; stopping ordinary pods within {} s, then critical pods within {} s",
         periods.ordinary().toSeconds(), periods.critical().toSeconds());
     readiness.shuttingDown();
@@ -54,7 +54,7 @@ record NodeShutdown(PodShutdown pods, Readiness readiness, Reports reports, Supp
   }
 
   private void awaitHandover() throws InterruptedException {
-    REPORT_WAIT.until(() -> pods.stopped().stream().noneMatch(handover::moves));
+    REPORT_WAIT.until(() -> pods.stopped().stream().noneMatch(handover::shouldMove));
   }
 
   private boolean isReadyInApi() {

@@ -4,10 +4,10 @@ import dev.keelson.agent.eviction.Threshold;
 import dev.keelson.agent.node.machine.Resource;
 import dev.keelson.agent.server.VolumeDialer;
 import dev.keelson.agent.volume.backup.Backups;
-import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.agent.volume.home.VolumeHomes;
 import dev.keelson.agent.volume.jail.Jail;
-import dev.keelson.agent.volume.job.Link;
-import dev.keelson.agent.volume.job.Surroundings;
+import dev.keelson.agent.volume.job.JobContext;
+import dev.keelson.agent.volume.job.PeerConnection;
 import dev.keelson.agent.volume.job.VolumeJobs;
 import dev.keelson.agent.volume.job.VolumeService;
 import dev.keelson.agent.volume.local.LocalVolumes;
@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param cluster a client that may list all volumes
  */
-record NodeVolumes(AgentSettings settings, ApiClient cluster, BackupPods pods, Homes homes, Backups backups)
-    implements Surroundings {
+record NodeVolumes(AgentSettings settings, ApiClient cluster, BackupPods pods, VolumeHomes homes, Backups backups)
+    implements JobContext {
   private static final Logger LOG = LoggerFactory.getLogger(NodeVolumes.class);
 
   /** Resumes the pods that an interrupted backup left paused. Needs no API, and waits for no hook. */
@@ -54,8 +54,8 @@ record NodeVolumes(AgentSettings settings, ApiClient cluster, BackupPods pods, H
   /** The node's pods must be known by now. */
   VolumeService start(ApiClient client, Supplier<Optional<Node>> node, EventRecorder events, Closer parts)
       throws IOException {
-    homes.keepFree(bytes -> Threshold.least(settings.limits().eviction().hard(), Resource.DISK, bytes).value());
-    homes.knowPods(this::activePods);
+    homes.setReserve(bytes -> Threshold.minimumFree(settings.limits().eviction().hard(), Resource.DISK, bytes).value());
+    homes.setActivePods(this::activePods);
     var jobs = parts.add(VolumeJobs.start(this, homes, backups, settings.volumes().bandwidth(), ForwardClock.SYSTEM));
     parts.add(LocalVolumes.start(cluster, client, homes, new LocalVolumes.Host(settings.name(), node), events,
         ForwardClock.SYSTEM, new SecureRandom())).listen(jobs::volumeChanged);
@@ -84,7 +84,7 @@ record NodeVolumes(AgentSettings settings, ApiClient cluster, BackupPods pods, H
   }
 
   @Override
-  public Link connect(Peer peer, String transfer) throws IOException {
-    return VolumeDialer.connect(peer, transfer, new ServingIdentity(settings).authorities());
+  public PeerConnection connect(Peer peer, String transfer) throws IOException {
+    return VolumeDialer.connect(peer, transfer, new ServingIdentity(settings).caCertificates());
   }
 }

@@ -2,7 +2,7 @@ package dev.keelson.agent.program;
 
 import dev.keelson.agent.runtime.containerd.DropIns;
 import dev.keelson.agent.runtime.gc.GarbageCollectionSettings;
-import dev.keelson.agent.runtime.gc.ImageDisk;
+import dev.keelson.agent.runtime.gc.ImageGcThresholds;
 import dev.keelson.agent.runtime.gc.ImageLifetime;
 import dev.keelson.agent.runtime.gc.LogRotation;
 import dev.keelson.base.GoDuration;
@@ -39,19 +39,19 @@ public final class RuntimeOptions {
 
   @Option(names = "--image-gc-high-threshold", paramLabel = "PERCENT", converter = Percent.class,
       description = "Disk usage at which unused images are removed; 100 turns this off (default: ${DEFAULT-VALUE}).")
-  private int imageHigh = ImageDisk.USUAL.high();
+  private int imageHigh = ImageGcThresholds.DEFAULT.high();
 
   @Option(names = "--image-gc-low-threshold", paramLabel = "PERCENT", converter = Percent.class,
       description = "Disk usage down to which unused images are removed (default: ${DEFAULT-VALUE}).")
-  private int imageLow = ImageDisk.USUAL.low();
+  private int imageLow = ImageGcThresholds.DEFAULT.low();
 
   @Option(names = "--minimum-image-ttl-duration", paramLabel = "DURATION", converter = Age.class,
       description = "Minimum age of an image before it can be removed (default: 2m).")
-  private Duration imageAgeMin = ImageLifetime.USUAL.min();
+  private Duration imageAgeMin = ImageLifetime.DEFAULT.min();
 
   @Option(names = "--image-maximum-gc-age", paramLabel = "DURATION", converter = Age.class,
       description = "Remove images that have been unused for this long, for example 168h (default: 0s, never).")
-  private Duration imageAgeMax = ImageLifetime.USUAL.max();
+  private Duration imageAgeMax = ImageLifetime.DEFAULT.max();
 
   @Option(names = "--container-log-max-size", paramLabel = "QUANTITY", defaultValue = "10Mi", converter = Size.class,
       description = "Size at which a container's log file is rotated (default: ${DEFAULT-VALUE}).")
@@ -91,9 +91,9 @@ public final class RuntimeOptions {
     return verification.equals(VERIFY_PULLED);
   }
 
-  GarbageCollectionSettings collection(Path logs, Path reserve) {
+  GarbageCollectionSettings gcSettings(Path logs, Path reserve) {
     return new GarbageCollectionSettings(new LogRotation(Quantity.parse(logSize).value(), logFiles),
-        new ImageDisk(imageHigh, imageLow), new ImageLifetime(imageAgeMin, imageAgeMax), logs, reserve);
+        new ImageGcThresholds(imageHigh, imageLow), new ImageLifetime(imageAgeMin, imageAgeMax), logs, reserve);
   }
 
   /** Adds the values to the {@code kubeletconfig} of {@code /configz}. */

@@ -22,7 +22,7 @@ final class ServingIdentity {
     this.settings = settings;
   }
 
-  InetSocketAddress listen() {
+  InetSocketAddress listenAddress() {
     return new InetSocketAddress(InetAddress.ofLiteral(settings.address()), settings.port());
   }
 
@@ -30,12 +30,12 @@ final class ServingIdentity {
     var names = new ServingNames(
         List.of(settings.name()), settings.addresses().stream().map(InetAddress::ofLiteral).toList());
     return new ServingCertificate(new ServingCertificate.Settings(
-        settings.name(), names, settings.data().resolve("pki/serving.pem"), authorities(), requests),
+        settings.name(), names, settings.data().resolve("pki/serving.pem"), caCertificates(), requests),
         client, ForwardClock.SYSTEM);
   }
 
   /** Returns the CAs for client certificates: those of the kubeconfig, since one CA signs servers and users. */
-  List<X509Certificate> authorities() throws IOException {
+  List<X509Certificate> caCertificates() throws IOException {
     return Kubeconfig.authorities(settings.cluster().kubeconfigs().getFirst());
   }
 

@@ -23,7 +23,7 @@ final class StopStep {
     var thread = Threads.startPlatform(what, () -> {
       try {
         work.run();
-      } catch (InterruptedException late) {
+      } catch (InterruptedException timedOut) {
         Thread.currentThread().interrupt();
       }
     });

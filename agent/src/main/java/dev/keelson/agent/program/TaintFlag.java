@@ -41,7 +41,7 @@ final class TaintFlag {
     if (!EFFECTS.contains(taint.effect())) {
       throw invalid(text, "the effect must be one of " + String.join(", ", EFFECTS));
     }
-    if (!Labels.key(taint.key()).isEmpty() || !Labels.value(taint.value()).isEmpty()) {
+    if (!Labels.keyErrors(taint.key()).isEmpty() || !Labels.valueErrors(taint.value()).isEmpty()) {
       throw invalid(text, "key and value have at most 63 letters, digits, '-', '_' and '.', and the key may have a"
           + " prefix such as example.com/");
     }

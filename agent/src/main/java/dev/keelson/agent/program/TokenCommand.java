@@ -69,7 +69,7 @@ public final class TokenCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     checkFlags();
-    var given = servers.stream().map(JoinTicket::server).toList();
+    var given = servers.stream().map(JoinTicket::parseServerUrl).toList();
     try {
       var file = kubeconfig();
       var config = Kubeconfig.read(file);
@@ -84,9 +84,9 @@ public final class TokenCommand implements Callable<Integer> {
         System.out.println(new JoinTicket(token, urls).text());
         return 0;
       }
-    } catch (Unreachable silent) {
-      throw new UserError(silent.getMessage() + ": check that the server is running, or name another with"
-          + " --kubeconfig", silent);
+    } catch (Unreachable unreachable) {
+      throw new UserError(unreachable.getMessage() + ": check that the server is running, or name another with"
+          + " --kubeconfig", unreachable);
     } catch (IOException | Refusal failed) {
       throw new UserError(String.valueOf(failed.getMessage()), failed);
     }
@@ -141,11 +141,11 @@ public final class TokenCommand implements Callable<Integer> {
   /** The server writes the token to a file, because its key is never sent over the network. */
   private JoinToken serverToken(RestClient client) throws IOException {
     try {
-      var answer =
+      var response =
           client.post(JoinTokens.SERVER_TOKEN_PATH, JsonNodeFactory.instance.objectNode().put("rotate", rotate));
-      var file = Path.of(answer.path("file").asText());
+      var file = Path.of(response.path("file").asText());
       var token = Files.isReadable(file) ? JoinToken.read(file).orElse(null) : null;
-      if (token == null || !token.id().equals(answer.path("id").asText())) {
+      if (token == null || !token.id().equals(response.path("id").asText())) {
         throw new UserError("the " + (rotate ? "new " : "") + "server token is in " + file + " on the server: run"
             + " \"keelson token --as=server\" there as root, with that server's admin.conf");
       }

@@ -33,7 +33,7 @@ final class AdmittedPods {
   }
 
   /** Adds a pod that ran before this process started, without admission. */
-  void keep(RuntimePod pod) {
+  void addAdopted(RuntimePod pod) {
     admitted.add(pod);
   }
 
@@ -43,28 +43,29 @@ final class AdmittedPods {
    * @param retry runs on the loop when a waiting pod should try again
    */
   boolean admit(RuntimePod pod, Runnable retry) {
-    if (!admitted.contains(pod) && !take(pod)) {
+    if (!admitted.contains(pod) && !tryAdmit(pod)) {
       return false;
     }
-    victims.entrySet().removeIf(victim -> isOver(victim.getKey()) || signalSender.now().isAfter(victim.getValue()));
-    waiting.removeIf(other -> victims.isEmpty() || isOver(other));
+    victims.entrySet().removeIf(victim -> hasEndedOrGone(victim.getKey())
+        || signalSender.now().isAfter(victim.getValue()));
+    waiting.removeIf(other -> victims.isEmpty() || hasEndedOrGone(other));
     if (waiting.contains(pod)) {
-      signalSender.later(POLL, retry);
+      signalSender.setTimer(POLL, retry);
       return false;
     }
     return true;
   }
 
-  private boolean take(RuntimePod pod) {
+  private boolean tryAdmit(RuntimePod pod) {
     if (victims.containsKey(pod)) {
       return false;
     }
-    admitted.removeIf(AdmittedPods::isOver);
+    admitted.removeIf(AdmittedPods::hasEndedOrGone);
     var running = admitted.stream().map(RuntimePod::pod).toList();
     var chosen = podAdmission.victims(running, pod.pod());
     var refused = podAdmission.refusal(running.stream().filter(other -> !chosen.contains(other)).toList(), pod.pod());
     if (refused.isPresent()) {
-      signalSender.soon(pod, refused.get());
+      signalSender.defer(pod, refused.get());
       return false;
     }
     admitted.stream().filter(other -> chosen.contains(other.pod())).toList().forEach(this::preempt);
@@ -75,7 +76,7 @@ final class AdmittedPods {
 
   /** Admits a new size, or returns why not. A critical pod preempts others to grow. */
   Optional<PendingResize> resize(RuntimePod pod, Pod resized) {
-    admitted.removeIf(AdmittedPods::isOver);
+    admitted.removeIf(AdmittedPods::hasEndedOrGone);
     var others = admitted.stream().filter(other -> !other.equals(pod)).map(RuntimePod::pod).toList();
     var refused = podAdmission.resizeRefusal(others, pod.pod(), resized);
     var chosen = refused.isPresent() ? podAdmission.victims(others, resized) : List.<Pod>of();
@@ -87,11 +88,11 @@ final class AdmittedPods {
     var grace = victim.run().spec().grace();
     admitted.remove(victim);
     victims.put(victim, signalSender.now().plus(grace).plus(KILL_WAIT));
-    signalSender.soon(victim,
+    signalSender.defer(victim,
         new Signal.PodRejected(Signal.PodRejected.PREEMPTING, "Preempted in order to admit critical pod", grace));
   }
 
-  private static boolean isOver(RuntimePod pod) {
+  private static boolean hasEndedOrGone(RuntimePod pod) {
     return pod.isGone() || pod.run().hasEnded();
   }
 }

@@ -1,13 +1,13 @@
 package dev.keelson.agent.runtime;
 
-import dev.keelson.agent.pod.PodMachine;
+import dev.keelson.agent.pod.PodStateMachine;
 import dev.keelson.agent.pod.hook.HookFailure;
 import dev.keelson.agent.pod.probe.Prober;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.agent.runtime.PodThreads.Work;
 import dev.keelson.agent.runtime.RuntimeContainer.Active;
 import dev.keelson.agent.runtime.RuntimeContainer.Running;
-import dev.keelson.agent.runtime.container.ContainerWork;
+import dev.keelson.agent.runtime.container.ContainerOperations;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.orchestrator.pod.StopDelay;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -29,12 +29,12 @@ final class ContainerStops {
   static final String FAILED_KILL = "FailedKillPod";
   private static final Duration RETRY = Duration.ofSeconds(5);
 
-  private final ContainerWork containers;
+  private final ContainerOperations containers;
   private final Prober prober;
   private final SignalSender signalSender;
   private final PodThreads threads;
 
-  ContainerStops(ContainerWork containers, Prober prober, SignalSender signalSender, PodThreads threads) {
+  ContainerStops(ContainerOperations containers, Prober prober, SignalSender signalSender, PodThreads threads) {
     this.containers = containers;
     this.prober = prober;
     this.signalSender = signalSender;
@@ -42,9 +42,9 @@ final class ContainerStops {
   }
 
   /** Returns the task that stops a container. May be called again with a shorter grace period. */
-  Work stop(RuntimePod pod, Active container, Duration grace) {
+  Work stopTask(RuntimePod pod, Active container, Duration grace) {
     var id = container.id();
-    prober.ending(id);
+    prober.keepOnlyReadiness(id);
     var object = pod.pod();
     var address = pod.run().address();
     var time = withTimeForHook(object, grace);
@@ -54,27 +54,27 @@ final class ContainerStops {
       try {
         switch (hook) {
           case PreStopHook.Pending _ ->
-              containers.halt(object, definition, id, address, time, warning(pod, container.spec()));
-          case PreStopHook.Early(var finished) -> containers.endAfter(finished, id, time);
-          case PreStopHook.Claimed _ -> containers.end(id, grace);
+              containers.stopWithHook(object, definition, id, address, time, hookWarner(pod, container.spec()));
+          case PreStopHook.Early(var finished) -> containers.stopAfterHook(finished, id, time);
+          case PreStopHook.Claimed _ -> containers.stopWithoutHook(id, grace);
         }
       } catch (CriFailure failed) {
         signalSender.warn(pod, container.spec(), FAILED_KILL, "Failed to stop container: " + failed.textWithCode());
-        signalSender.after(RETRY, () -> stopAgain(pod, container, grace));
+        signalSender.postDelayed(RETRY, () -> stopAgain(pod, container, grace));
       }
     };
   }
 
   /** Returns the task that kills a container, without its preStop hook. */
-  Work kill(RuntimePod pod, Active container) {
-    prober.ending(container.id());
+  Work killTask(RuntimePod pod, Active container) {
+    prober.keepOnlyReadiness(container.id());
     var _ = container.preStop().claim();
     return () -> {
       try {
         containers.kill(container.id());
       } catch (CriFailure failed) {
         signalSender.warn(pod, container.spec(), FAILED_KILL, "Failed to kill container: " + failed.textWithCode());
-        signalSender.after(RETRY, () -> stopAgain(pod, container, Duration.ZERO));
+        signalSender.postDelayed(RETRY, () -> stopAgain(pod, container, Duration.ZERO));
       }
     };
   }
@@ -82,28 +82,28 @@ final class ContainerStops {
   /** Retries a failed stop, which the state machine requests only once. The periodic check notices the exit. */
   private void stopAgain(RuntimePod pod, Active container, Duration grace) {
     if (pod.active(container.spec().name()).filter(now -> now.id().equals(container.id())).isPresent()) {
-      threads.start(stop(pod, container, grace));
+      threads.start(stopTask(pod, container, grace));
     }
   }
 
   /** Extends a short grace period for the preStop hook, unless the pod's spec sets it to zero. */
   private static Duration withTimeForHook(Pod pod, Duration grace) {
-    boolean wantsNone = pod.spec().terminationGracePeriodSeconds().orElse(1) == 0;
-    return wantsNone || grace.compareTo(GRACE_FORCED) > 0 ? grace : GRACE_FORCED;
+    boolean zeroGrace = pod.spec().terminationGracePeriodSeconds().orElse(1) == 0;
+    return zeroGrace || grace.compareTo(GRACE_FORCED) > 0 ? grace : GRACE_FORCED;
   }
 
-  Consumer<HookFailure> warning(RuntimePod pod, ContainerSpec container) {
+  Consumer<HookFailure> hookWarner(RuntimePod pod, ContainerSpec container) {
     return failed -> signalSender.warn(pod, container, failed.reason(), failed.summary());
   }
 
   /** If the pod is terminating, stops liveness probes, aborts a start, and runs the sidecars' preStop hooks. */
-  void follow(RuntimePod pod) {
+  void advanceTermination(RuntimePod pod) {
     if (pod.isGone()) {
       interruptStart(pod, signalSender.now());
       return;
     }
     pod.run().killAt().ifPresent(killAt -> {
-      pod.running().forEach(running -> prober.ending(running.id()));
+      pod.running().forEach(running -> prober.keepOnlyReadiness(running.id()));
       interruptStart(pod, killAt);
       runEarlyHooks(pod, killAt);
     });
@@ -113,13 +113,13 @@ final class ContainerStops {
   private void interruptStart(RuntimePod pod, Instant killAt) {
     pod.starting().filter(starting -> starting.killAt().map(killAt::isBefore).orElse(true)).ifPresent(starting -> {
       pod.put(starting.spec().name(), starting.stoppedAt(killAt));
-      var stop = stop(pod, starting, Duration.between(signalSender.now(), killAt));
+      var stop = stopTask(pod, starting, Duration.between(signalSender.now(), killAt));
       threads.start(stop);
     });
   }
 
   private void runEarlyHooks(RuntimePod pod, Instant killAt) {
-    for (var container : PodMachine.earlyPreStopHooks(pod.run())) {
+    for (var container : PodStateMachine.earlyPreStopHooks(pod.run())) {
       pod.running(container.name()).ifPresent(running -> runEarlyHook(pod, running, killAt));
     }
   }
@@ -134,7 +134,8 @@ final class ContainerStops {
     var id = running.id();
     var address = pod.run().address();
     var grace = withTimeForHook(object, Duration.between(signalSender.now(), killAt));
-    threads.start(() -> containers.preStop(object, container.definition(), id, address, grace, warning(pod, container)),
+    threads.start(() -> containers.preStop(object, container.definition(), id, address, grace,
+        hookWarner(pod, container)),
         finished::countDown);
   }
 
@@ -145,16 +146,16 @@ final class ContainerStops {
    * @return the task that waits until all have exited
    */
   Work stopAll(RuntimePod pod) {
-    follow(pod);
+    advanceTermination(pod);
     runEarlyHooks(pod, signalSender.now());
     var groups = new ArrayList<List<Work>>();
-    for (var group : PodMachine.forcedStopOrder(pod.run())) {
+    for (var group : PodStateMachine.forcedStopOrder(pod.run())) {
       var stops = new ArrayList<Work>();
       for (var container : group) {
         pod.running(container.name()).ifPresent(running -> {
           pod.deactivate(container.name());
-          prober.end(running.id());
-          stops.add(stop(pod, running, Duration.ZERO));
+          prober.stopProbing(running.id());
+          stops.add(stopTask(pod, running, Duration.ZERO));
         });
       }
       groups.add(stops);

@@ -10,10 +10,10 @@ import dev.keelson.agent.runtime.cri.proto.ContainerState;
 import dev.keelson.agent.runtime.cri.proto.Image;
 import dev.keelson.agent.runtime.cri.proto.PodSandbox;
 import dev.keelson.agent.runtime.cri.proto.PodSandboxState;
-import dev.keelson.agent.runtime.gc.KeptContainer;
-import dev.keelson.agent.runtime.gc.KeptImage;
-import dev.keelson.agent.runtime.gc.KeptSandbox;
+import dev.keelson.agent.runtime.gc.ContainerInfo;
+import dev.keelson.agent.runtime.gc.ImageInfo;
 import dev.keelson.agent.runtime.gc.RuntimeContents;
+import dev.keelson.agent.runtime.gc.SandboxInfo;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -54,18 +54,18 @@ public record CriContents(Cri cri, Path logs, String pauseImage, Supplier<Set<St
   }
 
   @Override
-  public List<KeptContainer> containers() throws IOException {
-    return call(() -> cri.containers().list().stream().map(this::kept).toList());
+  public List<ContainerInfo> containers() throws IOException {
+    return call(() -> cri.containers().list().stream().map(this::toInfo).toList());
   }
 
-  private KeptContainer kept(Container container) {
+  private ContainerInfo toInfo(Container container) {
     var labels = container.getLabelsMap();
     var uid = labels.getOrDefault(Labels.POD_UID, "");
     var name = container.getMetadata().getName();
     var log = logs.resolve(labels.getOrDefault(Labels.POD_NAMESPACE, "") + "_"
         + labels.getOrDefault(Labels.POD_NAME, "") + "_" + uid)
-        .resolve(ContainerRequest.log(name, container.getMetadata().getAttempt()));
-    return new KeptContainer(container.getId(), uid, name,
+        .resolve(ContainerRequest.logPath(name, container.getMetadata().getAttempt()));
+    return new ContainerInfo(container.getId(), uid, name,
         container.getState() == ContainerState.CONTAINER_RUNNING,
         Instant.EPOCH.plusNanos(container.getCreatedAt()), imageIds(container), log);
   }
@@ -77,21 +77,21 @@ public record CriContents(Cri cri, Path logs, String pauseImage, Supplier<Set<St
   }
 
   @Override
-  public List<KeptSandbox> sandboxes() throws IOException {
-    return call(() -> cri.sandboxes().list().stream().map(sandbox -> new KeptSandbox(sandbox.getId(),
+  public List<SandboxInfo> sandboxes() throws IOException {
+    return call(() -> cri.sandboxes().list().stream().map(sandbox -> new SandboxInfo(sandbox.getId(),
         sandbox.getMetadata().getUid(), sandbox.getState() == PodSandboxState.SANDBOX_READY,
         Instant.EPOCH.plusNanos(sandbox.getCreatedAt()))).toList());
   }
 
   @Override
-  public List<KeptImage> images() throws IOException {
-    return call(() -> cri.images().list().stream().map(this::kept).toList());
+  public List<ImageInfo> images() throws IOException {
+    return call(() -> cri.images().list().stream().map(this::toInfo).toList());
   }
 
-  private KeptImage kept(Image image) {
+  private ImageInfo toInfo(Image image) {
     var names = Stream.concat(image.getRepoDigestsList().stream(), image.getRepoTagsList().stream()).toList();
     boolean pinned = image.getPinned() || names.contains(pauseImage) || !Collections.disjoint(names, imported.get());
-    return new KeptImage(image.getId(), names, image.getSize(), pinned);
+    return new ImageInfo(image.getId(), names, image.getSize(), pinned);
   }
 
   @Override

@@ -13,13 +13,13 @@ import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.agent.runtime.SandboxState.Absent;
 import dev.keelson.agent.runtime.SandboxState.Present;
 import dev.keelson.agent.runtime.config.PluginEdits;
-import dev.keelson.agent.runtime.container.ContainerWork;
+import dev.keelson.agent.runtime.container.ContainerOperations;
 import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.container.PodDependencies;
-import dev.keelson.agent.runtime.container.ResizeWork;
+import dev.keelson.agent.runtime.container.ResizeOperations;
 import dev.keelson.agent.runtime.container.RuntimeSettings;
-import dev.keelson.agent.runtime.container.SandboxWork;
-import dev.keelson.agent.runtime.image.ImageWork;
+import dev.keelson.agent.runtime.container.SandboxOperations;
+import dev.keelson.agent.runtime.image.ImagePuller;
 import dev.keelson.agent.runtime.image.PullCredentials;
 import dev.keelson.agent.runtime.image.Pulls;
 import dev.keelson.orchestrator.pod.Containers;
@@ -44,53 +44,56 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   private final SandboxActions sandboxes;
   private final ContainerActions containers;
   private final ResizeActions resizes;
-  private final ImageWork images;
-  private final KeptReferences references;
+  private final ImagePuller images;
+  private final PinnedReferences references;
   private final AdmittedPods admittedPods;
 
   /** The runtime's sandboxes and containers when the agent started. */
-  private final Inventory before;
+  private final Inventory startupInventory;
 
-  /** The uids of the pods in {@link #before} that have not been tracked yet. Each is adopted only once. */
-  private final Set<String> awaited = new HashSet<>();
+  /** The uids of the pods in {@link #startupInventory} that have not been tracked yet. Each is adopted only once. */
+  private final Set<String> unadopted = new HashSet<>();
 
   /** The tasks of pods that are being removed, by uid. A static pod may come back with the same uid at once. */
-  private final Map<String, PodTasks> clearing = new HashMap<>();
+  private final Map<String, PodTasks> removalTasks = new HashMap<>();
 
-  CriRuntime(PodDependencies podDependencies, RuntimeSettings settings, Inventory before, AdmittedPods admittedPods,
-      PodThreads threads, SignalSender signalSender, InstantSource clock) {
+  CriRuntime(PodDependencies podDependencies, RuntimeSettings settings, Inventory startupInventory,
+      AdmittedPods admittedPods, PodThreads threads, SignalSender signalSender, InstantSource clock) {
     this.admittedPods = admittedPods;
     this.podDependencies = podDependencies;
     this.settings = settings;
-    this.before = before;
-    before.sandboxes().forEach(each -> awaited.add(Inventory.podUid(each)));
-    before.containerById().values().stream().filter(each -> before.runs(each.getId()))
+    this.startupInventory = startupInventory;
+    startupInventory.sandboxes().forEach(each -> unadopted.add(Inventory.podUid(each)));
+    startupInventory.containerById().values().stream().filter(each -> startupInventory.isRunning(each.getId()))
         .forEach(each -> PluginEdits.recover(each, podDependencies.pluginDevices()));
     this.threads = threads;
     this.signalSender = signalSender;
     this.sandboxes =
-        new SandboxActions(new SandboxWork(podDependencies, settings, clock), admittedPods, signalSender, threads);
-    this.references = new KeptReferences(podDependencies.objects(), signalSender, threads);
+        new SandboxActions(new SandboxOperations(podDependencies, settings, clock), admittedPods, signalSender,
+            threads);
+    this.references = new PinnedReferences(podDependencies.objects(), signalSender, threads);
     this.containers = new ContainerActions(
-        new ContainerWork(podDependencies, settings, clock), podDependencies.prober(), before, signalSender, threads);
-    this.resizes = new ResizeActions(new ResizeWork(podDependencies, settings), signalSender);
-    this.images = new ImageWork(podDependencies.cri(), new Pulls(podDependencies.cri(),
+        new ContainerOperations(podDependencies, settings, clock), podDependencies.prober(), startupInventory,
+        signalSender, threads);
+    this.resizes = new ResizeActions(new ResizeOperations(podDependencies, settings), signalSender);
+    this.images = new ImagePuller(podDependencies.cri(), new Pulls(podDependencies.cri(),
         new PullCredentials(podDependencies.objects()), settings.pullRecords(), settings.verifiesPulls()), clock);
   }
 
   @Override
   public Optional<RuntimePod> track(Pod object, PodRun run) {
     var uid = object.uid();
-    var tasks = clearing.getOrDefault(uid, new PodTasks(threads, podDependencies.metrics()));
-    if (!awaited.remove(uid)) {
+    var tasks = removalTasks.getOrDefault(uid, new PodTasks(threads, podDependencies.metrics()));
+    if (!unadopted.remove(uid)) {
       var pod = new RuntimePod(object, run, tasks, new Absent(), 0);
       pod.firstStart = Optional.of(podDependencies.metrics().podStart());
       return Optional.of(pod);
     }
-    var sandbox = before.sandbox(uid)
-        .<SandboxState>map(found -> new Present(found.getId(), before.running(found.getId()))).orElseGet(Absent::new);
-    var pod = new RuntimePod(object, run, tasks, sandbox, before.attempts(uid));
-    pod.volumeImages.addAll(ImageWork.mountedImages(uid, before.containerById().values()));
+    var sandbox = startupInventory.sandbox(uid)
+        .<SandboxState>map(found -> new Present(found.getId(), startupInventory.running(found.getId())))
+        .orElseGet(Absent::new);
+    var pod = new RuntimePod(object, run, tasks, sandbox, startupInventory.attempts(uid));
+    pod.volumeImages.addAll(ImagePuller.mountedImages(uid, startupInventory.containerById().values()));
     return Optional.of(pod);
   }
 
@@ -122,8 +125,8 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
     if (pod.run().hasEnded()) {
       return;
     }
-    admittedPods.keep(pod);
-    references.keep(pod, Duration.ZERO);
+    admittedPods.addAdopted(pod);
+    references.pin(pod, Duration.ZERO);
     if (!pod.run().isSandboxed()) {
       return;
     }
@@ -134,25 +137,25 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
       }
     }
     if (pod.sandboxId().isEmpty()) {
-      signalSender.soon(pod, new Signal.SandboxLost());
+      signalSender.defer(pod, new Signal.SandboxLost());
       return;
     }
-    sandboxes.find(pod);
+    sandboxes.adoptSandbox(pod);
     resizes.verify(pod);
-    changed(pod);
+    podUpdated(pod);
   }
 
   @Override
-  public void started(RuntimePod pod) {
+  public void podStarted(RuntimePod pod) {
     pod.firstStart.ifPresent(Timer.Span::close);
     pod.firstStart = Optional.empty();
   }
 
   @Override
-  public void changed(RuntimePod pod) {
+  public void podUpdated(RuntimePod pod) {
     var object = pod.pod();
     threads.start(() -> podDependencies.volumes().refresh(object));
-    containers.changed(pod);
+    containers.podUpdated(pod);
   }
 
   @Override
@@ -170,30 +173,30 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
     switch (action) {
       case Action.CreateSandbox _ -> {
         sandboxes.prepare(pod);
-        references.keep(pod, KeptReferences.AFTER_START);
+        references.pin(pod, PinnedReferences.AFTER_START);
       }
-      case Action.PullImage(var container) -> fetch(pod, container);
+      case Action.PullImage(var container) -> pullImage(pod, container);
       case Action.StartContainer(var container, int attempt) -> {
         resizes.beforeStart(pod);
-        containers.begin(pod, container, attempt);
+        containers.startContainer(pod, container, attempt);
       }
-      case Action.StopContainer(var container, var grace) -> containers.halt(pod, container, grace);
+      case Action.StopContainer(var container, var grace) -> containers.stopContainer(pod, container, grace);
       case Action.KillContainer(var container) -> containers.kill(pod, container);
       case Action.RemoveSandbox _ -> {
-        sandboxes.clearAll(pod);
+        sandboxes.cleanUp(pod);
         references.release(pod);
       }
       case Action.RecordEvent event -> signalSender.record(pod, event);
     }
   }
 
-  private void fetch(RuntimePod pod, ContainerSpec container) {
+  private void pullImage(RuntimePod pod, ContainerSpec container) {
     var object = pod.pod();
     threads.start(() -> {
       pod.pulls.acquire();
       try {
         images.fetch(object, container, pod.volumeImages, signal -> signalSender.post(pod, signal),
-            (reason, message) -> signalSender.then(pod,
+            (reason, message) -> signalSender.postTask(pod,
                 () -> signalSender.record(pod, new Action.RecordEvent(false, reason, message, ""))));
       } catch (RuntimeException | StackOverflowError broken) {
         // Otherwise the state machine would wait for the image forever.
@@ -205,25 +208,25 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   }
 
   @Override
-  public void failed(Pod pod, RuntimeException cause) {
+  public void syncFailed(Pod pod, RuntimeException cause) {
     signalSender.warn(pod, "FailedSync", "Error syncing pod: " + cause);
   }
 
   /** Checks the pod's sandbox and containers if they may have stopped. */
-  void observe(RuntimePod pod, Relist.Stopped stopped, List<String> formerNetworks) {
-    containers.observe(pod, stopped.container());
-    sandboxes.renewIfIn(pod, formerNetworks);
-    sandboxes.observe(pod, stopped.sandbox());
+  void checkStopped(RuntimePod pod, Relist.Stopped stopped, List<String> formerNetworks) {
+    containers.checkExits(pod, stopped.container());
+    sandboxes.recreateIfIn(pod, formerNetworks);
+    sandboxes.checkStopped(pod, stopped.sandbox());
   }
 
   /** The pod may have been force-deleted, so its containers may still be running. */
   @Override
-  public void gone(RuntimePod pod) {
+  public void podDeleted(RuntimePod pod) {
     pod.markGone();
     podDependencies.prober().forget(pod.pod());
     references.release(pod);
-    sandboxes.forget(pod, containers.forget(pod));
-    clearing.values().removeIf(PodTasks::isIdle);
-    clearing.put(pod.uid(), pod.tasks);
+    sandboxes.removeDeletedPod(pod, containers.stopDeletedPod(pod));
+    removalTasks.values().removeIf(PodTasks::isIdle);
+    removalTasks.put(pod.uid(), pod.tasks);
   }
 }

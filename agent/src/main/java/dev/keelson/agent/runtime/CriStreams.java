@@ -20,20 +20,20 @@ public final class CriStreams implements Streams {
   @Override
   public URI exec(String containerId, List<String> command, boolean stdin, boolean stdout, boolean stderr, boolean tty)
       throws IOException {
-    return opened(() -> cri.containers().exec(ExecRequest.newBuilder().setContainerId(containerId).addAllCmd(command)
+    return call(() -> cri.containers().exec(ExecRequest.newBuilder().setContainerId(containerId).addAllCmd(command)
         .setStdin(stdin).setStdout(stdout).setStderr(stderr).setTty(tty).build()));
   }
 
   @Override
   public URI attach(String containerId, boolean stdin, boolean stdout, boolean stderr, boolean tty)
       throws IOException {
-    return opened(() -> cri.containers().attach(AttachRequest.newBuilder().setContainerId(containerId)
+    return call(() -> cri.containers().attach(AttachRequest.newBuilder().setContainerId(containerId)
         .setStdin(stdin).setStdout(stdout).setStderr(stderr).setTty(tty).build()));
   }
 
   @Override
   public URI portForward(String sandboxId, List<Integer> ports) throws IOException {
-    return opened(() -> cri.sandboxes().portForward(sandboxId, ports));
+    return call(() -> cri.sandboxes().portForward(sandboxId, ports));
   }
 
   @FunctionalInterface
@@ -41,7 +41,7 @@ public final class CriStreams implements Streams {
     URI open() throws CriFailure;
   }
 
-  private static URI opened(Opening opening) throws IOException {
+  private static URI call(Opening opening) throws IOException {
     try {
       return opening.open();
     } catch (CriFailure failed) {

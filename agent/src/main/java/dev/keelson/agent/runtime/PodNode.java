@@ -38,17 +38,18 @@ public final class PodNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PodNode.class);
 
   /** The same as kubelet's relist period. */
-  private static final Duration LOOK_PERIOD = Duration.ofSeconds(1);
+  private static final Duration RELIST_PERIOD = Duration.ofSeconds(1);
 
   private final ExecutorService executor = Threads.executor("pods");
-  private final Worker watcher = Workers.SYSTEM.named("runtime events").firstAfter(LOOK_PERIOD).retryAfter(LOOK_PERIOD)
+  private final Worker watcher = Workers.SYSTEM.named("runtime events").firstAfter(RELIST_PERIOD)
+      .retryAfter(RELIST_PERIOD)
       .onFailure(failed -> LOG.error("Failed to list the containers of the runtime", failed)).build(() -> {
-        look();
-        return Next.after(LOOK_PERIOD);
+        relistOnce();
+        return Next.after(RELIST_PERIOD);
       });
   private final PodDependencies podDependencies;
   private final PodThreads threads;
-  private final Leftovers leftovers;
+  private final OrphanCleanup leftovers;
   private final Relist relist;
   private final Loop loop;
   private final PodLifecycle<RuntimePod> lifecycle;
@@ -61,18 +62,18 @@ public final class PodNode implements AutoCloseable {
     this.podDependencies = podDependencies;
     var clock = dependencies.clock();
     this.threads = new PodThreads(executor, dependencies.fault());
-    this.leftovers = new Leftovers(podDependencies, settings, before, threads, clock);
+    this.leftovers = new OrphanCleanup(podDependencies, settings, before, threads, clock);
     this.relist = new Relist(podDependencies.cri(), clock);
     var timers = new Timers(clock.instant());
     this.loop = new Loop(timers, clock, dependencies.fault());
-    var made = new CompletableFuture<CriRuntime>();
+    var created = new CompletableFuture<CriRuntime>();
     this.lifecycle = new PodLifecycle<>(timers, signals -> {
       var signalSender = new SignalSender(loop, timers, signals, dependencies.events(), clock);
       var admitted = new AdmittedPods(dependencies.gate(), signalSender);
-      made.complete(new CriRuntime(podDependencies, settings, before, admitted, threads, signalSender, clock));
-      return made.join();
+      created.complete(new CriRuntime(podDependencies, settings, before, admitted, threads, signalSender, clock));
+      return created.join();
     }, dependencies.reports());
-    this.runtime = made.join();
+    this.runtime = created.join();
   }
 
   /**
@@ -100,9 +101,9 @@ public final class PodNode implements AutoCloseable {
   }
 
   /** Call when the informer has synced: cleans up after deleted pods, and begins to admit resizes. */
-  public void complete() {
+  public void markSynced() {
     loop.post(() -> {
-      lifecycle.complete();
+      lifecycle.markSynced();
       var known = lifecycle.pods().stream().map(RuntimePod::uid).toList();
       var adopted = lifecycle.pods().stream().flatMap(pod -> pod.running().stream())
           .map(RuntimeContainer.Running::id).toList();
@@ -123,17 +124,18 @@ public final class PodNode implements AutoCloseable {
 
   /** Returns the pods that have not terminated, without their current status. Blocks. */
   public List<Pod> activePods() {
-    return ask(pods -> pods.pods().stream().filter(pod -> !pod.run().hasEnded()).map(RuntimePod::pod).toList());
+    return callOnLoop(pods -> pods.pods().stream().filter(pod -> !pod.run().hasEnded()).map(RuntimePod::pod).toList());
   }
 
   /** Returns the ids of a pod's running containers, by their names. Blocks. */
   public Map<String, String> runningContainers(String uid) {
-    return ask(pods -> pods.pods().stream().filter(pod -> pod.uid().equals(uid)).flatMap(pod -> pod.running().stream())
+    return callOnLoop(pods -> pods.pods().stream().filter(pod -> pod.uid().equals(uid))
+        .flatMap(pod -> pod.running().stream())
         .collect(Collectors.toMap(running -> running.spec().name(), RuntimeContainer.Running::id)));
   }
 
   /** Evicts a pod. It gets its own grace period, but at most {@code graceMax}. */
-  public void refuse(String uid, String reason, String message, Duration graceMax) {
+  public void evict(String uid, String reason, String message, Duration graceMax) {
     loop.post(() -> lifecycle.pods().stream().filter(pod -> pod.uid().equals(uid)).findFirst()
         .ifPresent(pod -> lifecycle.handle(pod, new Signal.PodRejected(reason, message, graceMax))));
   }
@@ -142,26 +144,26 @@ public final class PodNode implements AutoCloseable {
   public void awaitLoop() {
     try {
       loop.awaitProgress();
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
 
   /** Runs a function on the loop, and waits for its result. */
-  <T> T ask(Function<PodLifecycle<RuntimePod>, T> question) {
-    return CompletableFuture.supplyAsync(() -> question.apply(lifecycle), loop::post).join();
+  <T> T callOnLoop(Function<PodLifecycle<RuntimePod>, T> query) {
+    return CompletableFuture.supplyAsync(() -> query.apply(lifecycle), loop::post).join();
   }
 
   /** Containers terminate without notification, so they are checked regularly. */
-  private void look() {
+  private void relistOnce() {
     try {
-      if (ask(pods -> pods.pods().isEmpty())) {
+      if (callOnLoop(pods -> pods.pods().isEmpty())) {
         podDependencies.metrics().relistSkipped();
         return;
       }
       var now = stopped();
       loop.post(() -> lifecycle.pods().forEach(
-          pod -> lifecycle.guarded(pod.pod(), () -> runtime.observe(pod, now, formerNetworks))));
+          pod -> lifecycle.runIsolated(pod.pod(), () -> runtime.checkStopped(pod, now, formerNetworks))));
     } catch (CriFailure absent) {
       LOG.debug("Failed to list the containers of the runtime: {}", absent.text());
     }

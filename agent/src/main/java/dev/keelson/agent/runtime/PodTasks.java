@@ -10,7 +10,7 @@ import java.util.Queue;
  *
  * <p>The queue is bounded by the size of the pod: the state machine waits for the result of a task before it asks for
  * another one for the same container or sandbox. A static pod that comes back with the same uid shares the queue with
- * its predecessor, and {@link #thenRemove} keeps it from growing.
+ * its predecessor, and {@link #enqueueRemoval} keeps it from growing.
  */
 final class PodTasks {
   private record Task(Work work, boolean removal) {}
@@ -25,7 +25,7 @@ final class PodTasks {
     this.threads = threads;
   }
 
-  synchronized void then(Work work) {
+  synchronized void enqueue(Work work) {
     add(new Task(work, false));
   }
 
@@ -33,7 +33,7 @@ final class PodTasks {
    * Adds the task that removes everything of the pod, in place of the waiting tasks, whose results it would only undo.
    * If an earlier removal is still waiting, nothing has run since, and that one is enough.
    */
-  synchronized void thenRemove(Work work) {
+  synchronized void enqueueRemoval(Work work) {
     waiting.removeIf(task -> !task.removal());
     if (waiting.isEmpty()) {
       add(new Task(work, true));

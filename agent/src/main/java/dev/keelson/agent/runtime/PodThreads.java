@@ -21,13 +21,13 @@ final class PodThreads {
   }
 
   private final Executor executor;
-  private final Consumer<Throwable> fault;
+  private final Consumer<Throwable> onFatalError;
   private final Set<String> keysInUse = ConcurrentHashMap.newKeySet();
 
-  /** @param fault is called when a task throws an {@link Error}, and makes the agent exit */
-  PodThreads(Executor executor, Consumer<Throwable> fault) {
+  /** @param onFatalError is called when a task throws an {@link Error}, and makes the agent exit */
+  PodThreads(Executor executor, Consumer<Throwable> onFatalError) {
     this.executor = executor;
-    this.fault = fault;
+    this.onFatalError = onFatalError;
   }
 
   void start(Work work) {
@@ -70,7 +70,7 @@ final class PodThreads {
     } catch (Error fatal) {
       // The pod might wait for this task forever. A new agent reads the state of all pods from the runtime.
       LOG.error("A task of a pod failed with a fatal error; the agent exits", fatal);
-      fault.accept(fatal);
+      onFatalError.accept(fatal);
     }
   }
 }

@@ -19,11 +19,11 @@ import java.util.stream.Collectors;
  */
 final class Relist {
   /** Only a complete list shows what another program has removed, and containers in an unknown state. */
-  static final Duration COMPLETE_PERIOD = Duration.ofSeconds(10);
+  static final Duration FULL_LIST_PERIOD = Duration.ofSeconds(10);
 
   private final Cri cri;
   private final InstantSource clock;
-  private Instant completeDue = Instant.MIN;
+  private Instant fullListDue = Instant.MIN;
 
   /** Selects the ids that may have stopped. Check their status, because they may have started after the list. */
   record Stopped(Predicate<String> sandbox, Predicate<String> container) {}
@@ -35,14 +35,14 @@ final class Relist {
 
   Stopped next() throws CriFailure {
     try {
-      return clock.instant().isBefore(completeDue) ? filtered() : complete();
+      return clock.instant().isBefore(fullListDue) ? listStopped() : listAll();
     } catch (CriFailure failed) {
-      completeDue = Instant.MIN; // a runtime that restarts may lose containers
+      fullListDue = Instant.MIN; // a runtime that restarts may lose containers
       throw failed;
     }
   }
 
-  private Stopped filtered() throws CriFailure {
+  private Stopped listStopped() throws CriFailure {
     var containers = cri.containers().list(ContainerState.CONTAINER_EXITED).stream().map(Container::getId)
         .collect(Collectors.toSet());
     var sandboxes = cri.sandboxes().list(PodSandboxState.SANDBOX_NOTREADY).stream().map(PodSandbox::getId)
@@ -50,9 +50,9 @@ final class Relist {
     return new Stopped(sandboxes::contains, containers::contains);
   }
 
-  private Stopped complete() throws CriFailure {
+  private Stopped listAll() throws CriFailure {
     var all = Inventory.read(cri);
-    completeDue = clock.instant().plus(COMPLETE_PERIOD);
-    return new Stopped(id -> !all.isReady(id), id -> !all.runs(id));
+    fullListDue = clock.instant().plus(FULL_LIST_PERIOD);
+    return new Stopped(id -> !all.isReady(id), id -> !all.isRunning(id));
   }
 }

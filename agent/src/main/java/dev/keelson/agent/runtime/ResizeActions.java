@@ -4,7 +4,7 @@ import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.resize.ResizePlan;
 import dev.keelson.agent.pod.resize.ResizeResult;
 import dev.keelson.agent.runtime.RuntimeContainer.Running;
-import dev.keelson.agent.runtime.container.ResizeWork;
+import dev.keelson.agent.runtime.container.ResizeOperations;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.util.Map;
@@ -22,10 +22,10 @@ import org.slf4j.LoggerFactory;
 final class ResizeActions {
   private static final Logger LOG = LoggerFactory.getLogger(ResizeActions.class);
 
-  private final ResizeWork work;
+  private final ResizeOperations work;
   private final SignalSender signalSender;
 
-  ResizeActions(ResizeWork work, SignalSender signalSender) {
+  ResizeActions(ResizeOperations work, SignalSender signalSender) {
     this.work = work;
     this.signalSender = signalSender;
   }
@@ -34,10 +34,10 @@ final class ResizeActions {
     var object = pod.pod();
     var ids = pod.running().stream().filter(running -> plan.containers().containsKey(running.spec().name()))
         .collect(Collectors.toMap(running -> running.spec().name(), Running::id));
-    pod.tasks.then(() -> {
+    pod.tasks.enqueue(() -> {
       var result = pod.taskState.sandbox.isPresent() ? attempt(object, ids)
           : new ResizeResult(Set.of(), Optional.of("the pod's sandbox is not ready"));
-      signalSender.then(pod, () -> done.accept(result));
+      signalSender.postTask(pod, () -> done.accept(result));
     });
   }
 
@@ -56,7 +56,7 @@ final class ResizeActions {
       return;
     }
     var object = pod.pod();
-    pod.tasks.then(() -> {
+    pod.tasks.enqueue(() -> {
       try {
         if (pod.taskState.sandbox.isPresent()) {
           work.widen(object);
@@ -75,17 +75,17 @@ final class ResizeActions {
   void verify(RuntimePod pod) {
     for (var container : pod.run().containers()) {
       pod.running(container.name()).ifPresent(running -> {
-        var believed = pod.resize().actuated(container).applyTo(pod.pod());
-        pod.tasks.then(() -> verify(pod, believed, container.name(), running.id()));
+        var expected = pod.resize().actuated(container).applyTo(pod.pod());
+        pod.tasks.enqueue(() -> verify(pod, expected, container.name(), running.id()));
       });
     }
   }
 
-  private void verify(RuntimePod pod, Pod believed, String name, String id) {
+  private void verify(RuntimePod pod, Pod expected, String name, String id) {
     try {
-      if (work.differs(believed, name, id)) {
-        signalSender.then(pod, () -> {
-          pod.resize().drifted(name, pod.generation());
+      if (work.differs(expected, name, id)) {
+        signalSender.postTask(pod, () -> {
+          pod.resize().markDrifted(name, pod.generation());
           signalSender.handle(pod, new Signal.Tick());
         });
       }

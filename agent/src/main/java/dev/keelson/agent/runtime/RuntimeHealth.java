@@ -29,9 +29,9 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   private static final Duration PERIOD = Duration.ofSeconds(10);
 
   /** The shorter period while the runtime has a problem, which keeps the node not ready. */
-  private static final Duration PERIOD_TROUBLED = Duration.ofMillis(500);
+  private static final Duration UNHEALTHY_PERIOD = Duration.ofMillis(500);
 
-  private static final Duration STALL = Duration.ofSeconds(15);
+  private static final Duration STALL_TIMEOUT = Duration.ofSeconds(15);
 
   private final Cri cri;
   private final Supplier<Set<Pressure>> pressures;
@@ -39,7 +39,7 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   private final Worker worker = Workers.SYSTEM.named("node health").dieOnFailure().build(this::check);
 
   /** Both callbacks are set once, before the worker starts. */
-  private Runnable changed = () -> { };
+  private Runnable onReadinessChange = () -> { };
   private Runnable diskProbe = () -> { };
   private volatile Status status = new Status(
       List.of("container runtime status check may not have completed yet"), List.of(), Optional.empty());
@@ -69,24 +69,24 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   /**
    * Starts the periodic checks.
    *
-   * @param changed runs when the node's readiness changes
+   * @param onReadinessChange runs when the node's readiness changes
    * @param diskProbe blocks while the node's disk is stalled
    */
-  public void start(Runnable changed, Runnable diskProbe) {
+  public void start(Runnable onReadinessChange, Runnable diskProbe) {
     this.diskProbe = diskProbe;
-    this.changed = changed;
-    readiness.onChange(changed);
+    this.onReadinessChange = onReadinessChange;
+    readiness.onChange(onReadinessChange);
     worker.start();
   }
 
   private Next check() {
     var before = status.problems();
-    readiness.watch("the container runtime", STALL, this::queryRuntime);
+    readiness.runWatched("the container runtime", STALL_TIMEOUT, this::queryRuntime);
     if (!before.equals(status.problems())) {
-      changed.run();
+      onReadinessChange.run();
     }
-    readiness.watch("the disk", STALL, diskProbe);
-    return Next.after(status.problems().isEmpty() ? PERIOD : PERIOD_TROUBLED);
+    readiness.runWatched("the disk", STALL_TIMEOUT, diskProbe);
+    return Next.after(status.problems().isEmpty() ? PERIOD : UNHEALTHY_PERIOD);
   }
 
   private void queryRuntime() {
@@ -99,8 +99,8 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
       images = cri.images().list().stream().map(image -> new NodeImage(
           Stream.concat(image.getRepoDigestsList().stream(), image.getRepoTagsList().stream()).toList(),
           image.getSize())).filter(image -> !image.names().isEmpty()).toList();
-    } catch (CriFailure silent) {
-      status = status.withProblem("container runtime is down: " + silent.text());
+    } catch (CriFailure unreachable) {
+      status = status.withProblem("container runtime is down: " + unreachable.text());
     } catch (RuntimeException broken) {
       status = status.withProblem("container runtime status check failed: " + broken);
     }

@@ -30,7 +30,7 @@ final class RuntimePod extends TrackedPod {
   /** Limits the pod's concurrent pulls: it may have thousands of containers, and each pull parses its secrets. */
   final Semaphore pulls = new Semaphore(4, true);
   /** Limits the pod's results that wait for the loop, where each takes time in proportion to the pod's size. */
-  final Semaphore loopShare = new Semaphore(16, true);
+  final Semaphore loopPermits = new Semaphore(16, true);
   /** The ids of the images that the pod may mount without another check of its credentials. Thread-safe. */
   final Set<String> volumeImages = ConcurrentHashMap.newKeySet();
 
@@ -49,7 +49,7 @@ final class RuntimePod extends TrackedPod {
   static final class TaskState {
     Optional<Sandbox> sandbox = Optional.empty();
     /** The number of consecutive failures to create the sandbox. */
-    int sandboxRefusals;
+    int sandboxFailures;
     /** The number of consecutive failures to allocate the devices of plugins. */
     int allocationFailures;
   }

@@ -30,14 +30,14 @@ public final class RuntimePods implements NodePods {
 
   @Override
   public Optional<NodePod> pod(String namespace, String name) {
-    return node.ask(lifecycle -> lifecycle.pods().stream()
+    return node.callOnLoop(lifecycle -> lifecycle.pods().stream()
         .filter(pod -> pod.pod().namespace().equals(namespace) && pod.pod().name().equals(name))
         .findFirst().map(pod -> new NodePod(pod.current(), pod.sandboxId().orElse(""), containers(pod))));
   }
 
   @Override
   public List<Pod> pods() {
-    return node.ask(lifecycle -> lifecycle.pods().stream().map(RuntimePod::current).toList());
+    return node.callOnLoop(lifecycle -> lifecycle.pods().stream().map(RuntimePod::current).toList());
   }
 
   @Override
@@ -65,8 +65,8 @@ public final class RuntimePods implements NodePods {
     var name = container.name();
     // For a container that exited before the agent started, only the pod's status has the attempt.
     int attempt = pod.container(name).map(RuntimeContainer::attempt).orElse(container.restarts());
-    var previous = Optional.of(logs.resolve(ContainerRequest.log(name, attempt - 1))).filter(Files::exists);
-    return new PodContainer(id, pod.active(name).isPresent(), logs.resolve(ContainerRequest.log(name, attempt)),
+    var previous = Optional.of(logs.resolve(ContainerRequest.logPath(name, attempt - 1))).filter(Files::exists);
+    return new PodContainer(id, pod.active(name).isPresent(), logs.resolve(ContainerRequest.logPath(name, attempt)),
         previous, container.spec().definition().tty());
   }
 }

@@ -6,7 +6,7 @@ import dev.keelson.agent.fencing.FencingFailure;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.runtime.PodThreads.Work;
 import dev.keelson.agent.runtime.container.Sandbox;
-import dev.keelson.agent.runtime.container.SandboxWork;
+import dev.keelson.agent.runtime.container.SandboxOperations;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.volume.VolumeFailure;
 import dev.keelson.base.time.Backoff;
@@ -27,15 +27,16 @@ final class SandboxActions {
 
   /** The delay before the next attempt to create, inspect or remove a sandbox. */
   private static final Duration RETRY = Duration.ofSeconds(5);
-  private static final Backoff REFUSED = new Backoff(RETRY, Duration.ofSeconds(30));
-  private static final Backoff UNALLOCATED = new Backoff(Duration.ofMillis(500), RETRY);
+  private static final Backoff CREATE_BACKOFF = new Backoff(RETRY, Duration.ofSeconds(30));
+  private static final Backoff ALLOCATION_BACKOFF = new Backoff(Duration.ofMillis(500), RETRY);
 
-  private final SandboxWork sandboxes;
+  private final SandboxOperations sandboxes;
   private final AdmittedPods admittedPods;
   private final SignalSender signalSender;
   private final PodThreads threads;
 
-  SandboxActions(SandboxWork sandboxes, AdmittedPods admittedPods, SignalSender signalSender, PodThreads threads) {
+  SandboxActions(SandboxOperations sandboxes, AdmittedPods admittedPods, SignalSender signalSender,
+      PodThreads threads) {
     this.sandboxes = sandboxes;
     this.admittedPods = admittedPods;
     this.signalSender = signalSender;
@@ -44,8 +45,8 @@ final class SandboxActions {
 
   void prepare(RuntimePod pod) {
     if (pod.sandboxId().isPresent()) {
-      admittedPods.keep(pod);
-      find(pod);
+      admittedPods.addAdopted(pod);
+      adoptSandbox(pod);
       return;
     }
     if (!admittedPods.admit(pod, () -> retry(pod))) {
@@ -53,33 +54,33 @@ final class SandboxActions {
     }
     var object = pod.pod();
     int attempt = pod.nextSandboxAttempt();
-    pod.tasks.then(() -> {
+    pod.tasks.enqueue(() -> {
       try {
         sandboxes.requireLease(object);
         showFencing(pod, Optional.empty());
         sandboxes.allocateDevices(object);
         pod.taskState.allocationFailures = 0;
-        var sandbox = sandboxes.make(object, attempt);
-        pod.taskState.sandboxRefusals = 0;
+        var sandbox = sandboxes.create(object, attempt);
+        pod.taskState.sandboxFailures = 0;
         pod.taskState.sandbox = Optional.of(sandbox);
-        signalSender.then(pod, () -> created(pod, sandbox));
+        signalSender.postTask(pod, () -> onCreated(pod, sandbox));
       } catch (FencingFailure failed) {
         showFencing(pod, Optional.of(failed));
         signalSender.warn(pod, failed.reason(), failed.text());
-        signalSender.after(RETRY, () -> retry(pod));
+        signalSender.postDelayed(RETRY, () -> retry(pod));
       } catch (AllocationFailure failed) {
-        notAllocated(pod, failed);
-      } catch (SandboxWork.SandboxFailure failed) {
+        onAllocationFailed(pod, failed);
+      } catch (SandboxOperations.SandboxFailure failed) {
         if (failed.reason().equals(VolumeFailure.OVER_LIMIT)) {
           signalSender.post(pod, new Signal.PodRejected(failed.reason(), failed.text()));
           return;
         }
         signalSender.warn(pod, failed.reason(), failed.text());
-        var delay = failed.isRefusedByRuntime() ? backoff(pod.taskState.sandboxRefusals++) : RETRY;
-        signalSender.after(delay, () -> retry(pod));
+        var delay = failed.isRefusedByRuntime() ? backoff(pod.taskState.sandboxFailures++) : RETRY;
+        signalSender.postDelayed(delay, () -> retry(pod));
       } catch (RuntimeException | StackOverflowError broken) {
         signalSender.warn(pod, "FailedCreatePodSandBox", "Failed to create pod sandbox: " + broken);
-        signalSender.after(RETRY, () -> retry(pod));
+        signalSender.postDelayed(RETRY, () -> retry(pod));
       }
     });
   }
@@ -93,7 +94,7 @@ final class SandboxActions {
   }
 
   /** Runs in the pod's tasks. The first failure gets no event: a device's previous user may still be stopping. */
-  private void notAllocated(RuntimePod pod, AllocationFailure failed) {
+  private void onAllocationFailed(RuntimePod pod, AllocationFailure failed) {
     if (failed.isPermanent()) {
       signalSender.post(pod, new Signal.PodRejected(AllocationFailure.REJECTED, failed.rejection()));
       return;
@@ -102,37 +103,37 @@ final class SandboxActions {
     if (failures > 1) {
       signalSender.warn(pod, "FailedAllocateDevices", "Waiting for devices: " + failed.text());
     }
-    signalSender.after(UNALLOCATED.after(failures), () -> retry(pod));
+    signalSender.postDelayed(ALLOCATION_BACKOFF.after(failures), () -> retry(pod));
   }
 
   /** Returns 5, 5, 10, 20 and then 30 seconds. */
   static Duration backoff(int earlierRefusals) {
-    return REFUSED.after(earlierRefusals);
+    return CREATE_BACKOFF.after(earlierRefusals);
   }
 
   /** Continues with a sandbox that an earlier agent created. */
-  void find(RuntimePod pod) {
+  void adoptSandbox(RuntimePod pod) {
     var object = pod.pod();
     var id = pod.sandboxId().orElseThrow();
     int attempt = pod.lastSandboxAttempt();
     // A pod that was adopted while initialising does not wait for the sandbox before it starts a container.
-    signalSender.soon(pod, new Signal.ContainersFound(pod.found().keySet()));
-    pod.tasks.then(() -> {
+    signalSender.defer(pod, new Signal.ContainersFound(pod.found().keySet()));
+    pod.tasks.enqueue(() -> {
       try {
-        var sandbox = sandboxes.found(object, id, attempt);
+        var sandbox = sandboxes.adopt(object, id, attempt);
         pod.taskState.sandbox = Optional.of(sandbox);
-        signalSender.then(pod, () -> found(pod, sandbox));
-      } catch (SandboxWork.SandboxFailure failed) {
+        signalSender.postTask(pod, () -> onAdopted(pod, sandbox));
+      } catch (SandboxOperations.SandboxFailure failed) {
         boolean lost = sandboxes.isLost(id);
-        signalSender.after(lost ? Duration.ZERO : RETRY, () -> inspectionFailed(pod, id, lost));
+        signalSender.postDelayed(lost ? Duration.ZERO : RETRY, () -> inspectionFailed(pod, id, lost));
       }
     });
   }
 
   /** Ignores a sandbox that the relist has found lost meanwhile. */
-  private void found(RuntimePod pod, Sandbox sandbox) {
+  private void onAdopted(RuntimePod pod, Sandbox sandbox) {
     if (pod.hasSandbox(sandbox.id())) {
-      created(pod, sandbox);
+      onCreated(pod, sandbox);
     }
   }
 
@@ -142,9 +143,9 @@ final class SandboxActions {
       return;
     }
     if (!lost) {
-      find(pod);
+      adoptSandbox(pod);
     } else if (pod.run().isSandboxed()) {
-      lost(pod, id);
+      onLost(pod, id);
     } else {
       stop(pod, id);
       prepare(pod);
@@ -157,7 +158,7 @@ final class SandboxActions {
     }
   }
 
-  private void created(RuntimePod pod, Sandbox sandbox) {
+  private void onCreated(RuntimePod pod, Sandbox sandbox) {
     if (pod.isGone() || pod.run().hasEnded()) {
       return; // The queued task that removes the pod also removes this sandbox.
     }
@@ -169,20 +170,20 @@ final class SandboxActions {
   }
 
   /** Checks the pod's sandbox if it may have stopped. */
-  void observe(RuntimePod pod, Predicate<String> stopped) {
+  void checkStopped(RuntimePod pod, Predicate<String> stopped) {
     pod.sandboxId().filter(id -> pod.run().isSandboxed() && stopped.test(id)).ifPresent(id ->
         threads.startUnlessRunning(id, () -> {
           if (sandboxes.isLost(id)) {
-            signalSender.then(pod, () -> lost(pod, id));
+            signalSender.postTask(pod, () -> onLost(pod, id));
           }
         }));
   }
 
   /** Recreates the sandbox if its address is in a former network of this node, which is now routed elsewhere. */
-  void renewIfIn(RuntimePod pod, List<String> formerNetworks) {
+  void recreateIfIn(RuntimePod pod, List<String> formerNetworks) {
     if (!pod.run().spec().hostNetwork() && formerNetworks.stream().anyMatch(
         network -> pod.run().addresses().stream().anyMatch(address -> isIn(network, address)))) {
-      pod.sandboxId().ifPresent(id -> lost(pod, id));
+      pod.sandboxId().ifPresent(id -> onLost(pod, id));
     }
   }
 
@@ -190,7 +191,7 @@ final class SandboxActions {
     return IpSyntax.contains(network, address + (IpSyntax.isV6(address) ? "/128" : "/32"));
   }
 
-  private void lost(RuntimePod pod, String id) {
+  private void onLost(RuntimePod pod, String id) {
     if (pod.hasSandbox(id) && pod.run().isSandboxed()) {
       stop(pod, id);
       signalSender.handle(pod, new Signal.SandboxLost());
@@ -200,7 +201,7 @@ final class SandboxActions {
   /** Only stops the sandbox, to keep the exit codes. It is removed when the pod gets a new one or terminates. */
   private void stop(RuntimePod pod, String id) {
     pod.dropSandbox();
-    pod.tasks.then(() -> {
+    pod.tasks.enqueue(() -> {
       pod.taskState.sandbox = Optional.empty();
       try {
         sandboxes.stop(id);
@@ -215,55 +216,59 @@ final class SandboxActions {
   }
 
   /** Releases everything that a terminated pod holds. Its logs remain until it is removed from the API. */
-  void clearAll(RuntimePod pod) {
+  void cleanUp(RuntimePod pod) {
     pod.dropSandbox();
     var uid = pod.uid();
-    sandboxes.abandon(uid);
-    pod.tasks.then(() -> {
+    sandboxes.cancelVolumeWait(uid);
+    pod.tasks.enqueue(() -> {
       pod.taskState.sandbox = Optional.empty();
       try {
-        sandboxes.clearAll(uid);
+        sandboxes.removeSandboxes(uid);
         sandboxes.releaseDevices(uid);
         sandboxes.unpublishVolumes(uid);
         sandboxes.release(uid);
         signalSender.post(pod, new Signal.SandboxRemoved());
       } catch (CriFailure failed) {
         warnNotRemoved(pod, failed);
-        clearAllLater(pod);
+        retryCleanUp(pod);
       } catch (VolumeFailure failed) {
         signalSender.warn(pod, "FailedUnmount", failed.text());
-        clearAllLater(pod);
+        retryCleanUp(pod);
       } catch (DeviceFailure failed) {
         signalSender.warn(
             pod, "FailedUnprepareDynamicResources", "Failed to unprepare dynamic resources: " + failed.text());
-        clearAllLater(pod);
+        retryCleanUp(pod);
       } catch (RuntimeException | StackOverflowError broken) {
         LOG.atError().addKeyValue("pod", uid).setCause(broken).log("Failed to clean up a terminated pod; will retry");
-        clearAllLater(pod);
+        retryCleanUp(pod);
       }
     });
   }
 
-  /** Stops retrying once the pod is gone: {@link #forget} takes over, and a new static pod may have the uid. */
-  private void clearAllLater(RuntimePod pod) {
-    signalSender.after(RETRY, () -> {
+  /**
+   * Stops retrying once the pod is gone: {@link #removeDeletedPod} takes over, and a new static pod may have the uid.
+   */
+  private void retryCleanUp(RuntimePod pod) {
+    signalSender.postDelayed(RETRY, () -> {
       if (!pod.isGone()) {
-        clearAll(pod);
+        cleanUp(pod);
       }
     });
   }
 
-  /** Runs {@code end}, then removes all that is left of a pod that was deleted from the API, including its logs. */
-  void forget(RuntimePod pod, Work end) {
+  /**
+   * Runs {@code awaitExits}, then removes all that is left of a pod that was deleted from the API, including its logs.
+   */
+  void removeDeletedPod(RuntimePod pod, Work awaitExits) {
     pod.dropSandbox();
     var object = pod.pod();
     var uid = pod.uid();
-    sandboxes.abandon(uid);
-    pod.tasks.thenRemove(() -> {
-      end.run();
-      sandboxes.clearOrphans(uid);
+    sandboxes.cancelVolumeWait(uid);
+    pod.tasks.enqueueRemoval(() -> {
+      awaitExits.run();
+      sandboxes.removeOrphans(uid);
       sandboxes.release(uid);
-      sandboxes.forget(object);
+      sandboxes.deleteLogs(object);
     });
   }
 }

@@ -15,7 +15,7 @@ import java.util.function.BiConsumer;
 
 /**
  * Passes signals and tasks to the pod lifecycle's {@link Loop}, and events to the API. Only the loop may call
- * {@link #soon}, {@link #handle} and {@link #later}; the methods that post to it are for other threads.
+ * {@link #defer}, {@link #handle} and {@link #setTimer}; the methods that post to it are for other threads.
  */
 final class SignalSender {
   private final Loop loop;
@@ -34,7 +34,7 @@ final class SignalSender {
   }
 
   /** Delivers the signal after the loop's current task. */
-  void soon(RuntimePod pod, Signal signal) {
+  void defer(RuntimePod pod, Signal signal) {
     timers.after(Duration.ZERO, () -> signals.accept(pod, signal));
   }
 
@@ -48,7 +48,7 @@ final class SignalSender {
   }
 
   void post(RuntimePod pod, Signal signal) {
-    then(pod, () -> signals.accept(pod, signal));
+    postTask(pod, () -> signals.accept(pod, signal));
   }
 
   /** Does not wait for the pod's backlog, because one thread reports the probes of all pods. */
@@ -57,17 +57,17 @@ final class SignalSender {
   }
 
   /** Posts work to the loop. Blocks while the pod has a backlog there. */
-  void then(RuntimePod pod, Runnable work) {
-    loop.post(pod.loopShare, work);
+  void postTask(RuntimePod pod, Runnable work) {
+    loop.post(pod.loopPermits, work);
   }
 
   /** Sets a timer directly, because the loop must not wait for space in its own queue. */
-  void later(Duration delay, Runnable work) {
+  void setTimer(Duration delay, Runnable work) {
     timers.after(delay, work);
   }
 
   /** Posts work that the loop runs after a delay. */
-  void after(Duration delay, Runnable work) {
+  void postDelayed(Duration delay, Runnable work) {
     loop.post(() -> timers.after(delay, work));
   }
 
@@ -79,8 +79,8 @@ final class SignalSender {
     events.record(pod, EventType.WARNING, reason, message);
   }
 
-  void warn(RuntimePod pod, ContainerSpec about, String reason, String message) {
-    events.recordPart(pod.pod(), about.fieldPath(), EventType.WARNING, reason, message);
+  void warn(RuntimePod pod, ContainerSpec container, String reason, String message) {
+    events.recordPart(pod.pod(), container.fieldPath(), EventType.WARNING, reason, message);
   }
 
   void record(RuntimePod pod, Action.RecordEvent event) {

@@ -1,5 +1,5 @@
 /**
- * Runs pods in a container runtime: executes the actions of {@link dev.keelson.agent.pod.PodMachine}.
+ * Runs pods in a container runtime: executes the actions of {@link dev.keelson.agent.pod.PodStateMachine}.
  *
  * <p>Start at {@link dev.keelson.agent.runtime.PodNode}. {@link dev.keelson.agent.runtime.CriRuntime} and its
  * {@link dev.keelson.agent.runtime.RuntimePod}s are owned by the worker "pod lifecycle" (the loop); everything that

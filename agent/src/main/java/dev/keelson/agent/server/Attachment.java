@@ -1,7 +1,7 @@
 package dev.keelson.agent.server;
 
 import dev.keelson.agent.server.NodePods.PodContainer;
-import dev.keelson.agent.server.stream.StreamProxy.Ends;
+import dev.keelson.agent.server.stream.StreamProxy.StreamOptions;
 import dev.keelson.base.worker.Wait;
 import java.io.IOException;
 import java.net.URI;
@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * has already written to its log gets some time to exit.
  */
 final class Attachment {
-  private static final Duration YOUNG = Duration.ofSeconds(10);
+  private static final Duration RECENT_START = Duration.ofSeconds(10);
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   /** A busy runtime needs a second to notice an exit. A container that keeps running delays the client that long. */
@@ -36,20 +36,20 @@ final class Attachment {
   }
 
   /** Returns the runtime's URL for attaching. Fails with the runtime's error if the container has exited. */
-  URI open(ContainerReference containerReference, PodContainer container, Ends ends)
+  URI open(ContainerReference containerReference, PodContainer container, StreamOptions ends)
       throws IOException, InterruptedException {
     var checks = new AtomicInteger();
     return Wait.forever().every(PAUSE).<URI, IOException>untilPresent(() -> {
       var uri = streams.attach(container.id(), ends.stdin(), ends.stdout(), ends.stderr(), ends.tty());
       boolean mayExit =
-          checks.getAndIncrement() < CHECKS_MAX && isYoung(containerReference) && hasOutput(container.log());
+          checks.getAndIncrement() < CHECKS_MAX && startedRecently(containerReference) && hasOutput(container.log());
       return mayExit ? Optional.empty() : Optional.of(uri);
     }).orElseThrow();
   }
 
-  private boolean isYoung(ContainerReference containerReference) {
+  private boolean startedRecently(ContainerReference containerReference) {
     var since = containerReference.status().state().running().startedAt();
-    return since.isPresent() && clock.instant().isBefore(since.get().plus(YOUNG));
+    return since.isPresent() && clock.instant().isBefore(since.get().plus(RECENT_START));
   }
 
   private static boolean hasOutput(Path log) throws IOException {

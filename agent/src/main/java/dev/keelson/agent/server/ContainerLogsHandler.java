@@ -7,8 +7,8 @@ import dev.keelson.agent.server.log.LogReader;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.types.core.v1.PodPhase;
+import dev.keelson.serving.http.BlockingResponseStream;
 import dev.keelson.serving.http.HttpCall;
-import dev.keelson.serving.http.PacedStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +27,7 @@ final class ContainerLogsHandler {
     this.clock = clock;
   }
 
-  void answer(HttpCall call, Route route) {
+  void handleRequest(HttpCall call, Route route) {
     var options = LogOptions.of(call.query(), clock.instant());
     var containerReference = ContainerReference.of(nodePods, route);
     var path = options.previous() ? previous(containerReference) : current(containerReference);
@@ -36,29 +36,29 @@ final class ContainerLogsHandler {
     } catch (IOException gone) {
       throw Refusals.badRequest("the log of container \"%s\" in pod \"%s\" cannot be read: %s"
           .formatted(containerReference.container(), containerReference.pod().name(), gone));
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
 
   private void send(HttpCall call, LogReader log, ContainerReference containerReference, LogOptions options)
       throws IOException, InterruptedException {
-    var answer = new Answer(call);
+    var sink = new ResponseSink(call);
     try {
-      log.read(answer, () -> !options.previous() && isRunning(containerReference));
-    } catch (IOException | InterruptedException | RuntimeException cut) {
-      answer.stream.breakOff(); // A normal end would make the truncated log look complete.
-      throw cut;
+      log.read(sink, () -> !options.previous() && isRunning(containerReference));
+    } catch (IOException | InterruptedException | RuntimeException failure) {
+      sink.stream.abort(); // A normal end would make the truncated log look complete.
+      throw failure;
     }
-    answer.stream.end();
+    sink.stream.end();
   }
 
-  private boolean isRunning(ContainerReference then) {
-    var id = then.newest().map(PodContainer::id).orElse("");
-    var pod = then.pod();
+  private boolean isRunning(ContainerReference original) {
+    var id = original.newest().map(PodContainer::id).orElse("");
+    var pod = original.pod();
     return nodePods.pod(pod.namespace(), pod.name())
         .filter(now -> now.pod().uid().equals(pod.uid()))
-        .map(NodePod::containers).map(containers -> containers.get(then.container()))
+        .map(NodePod::containers).map(containers -> containers.get(original.container()))
         .map(now -> now.id().equals(id) && now.running())
         .orElseGet(() -> nodePods.isRunning(id)); // A force-deleted pod writes until it has stopped.
   }
@@ -97,22 +97,22 @@ final class ContainerLogsHandler {
   }
 
   /** Streams the log to the client. */
-  private static final class Answer implements LogReader.Listener {
-    private final PacedStream stream;
+  private static final class ResponseSink implements LogReader.Listener {
+    private final BlockingResponseStream stream;
     private final CountDownLatch gone = new CountDownLatch(1);
 
-    Answer(HttpCall call) {
-      this.stream = new PacedStream(call.begin(200, "text/plain", List.of()));
+    ResponseSink(HttpCall call) {
+      this.stream = new BlockingResponseStream(call.begin(200, "text/plain", List.of()));
       stream.onDisconnect(gone::countDown);
     }
 
     @Override
-    public void take(byte[] piece) throws InterruptedException {
-      stream.write(piece);
+    public void take(byte[] chunk) throws InterruptedException {
+      stream.write(chunk);
     }
 
     @Override
-    public boolean stays(Duration pause) throws InterruptedException {
+    public boolean staysConnected(Duration pause) throws InterruptedException {
       return !gone.await(pause.toMillis(), TimeUnit.MILLISECONDS);
     }
   }

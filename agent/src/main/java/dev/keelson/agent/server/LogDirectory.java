@@ -2,8 +2,8 @@ package dev.keelson.agent.server;
 
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.serving.http.BlockingResponseStream;
 import dev.keelson.serving.http.HttpCall;
-import dev.keelson.serving.http.PacedStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,7 +12,7 @@ import java.util.List;
 
 /** Serves {@code /logs/}: the node's log directory, listed as Go's file server does, and nothing outside of it. */
 final class LogDirectory {
-  private static final int PIECE_BYTES = 64 << 10;
+  private static final int BUFFER_BYTES = 64 << 10;
 
   private final Path root;
 
@@ -20,9 +20,9 @@ final class LogDirectory {
     this.root = root;
   }
 
-  void answer(HttpCall call, Route route) {
+  void handleRequest(HttpCall call, Route route) {
     try {
-      var path = inside(String.join("/", route.rest()));
+      var path = resolveInRoot(String.join("/", route.rest()));
       if (Files.isDirectory(path)) {
         call.respond(200, "text/html; charset=utf-8", listing(path).getBytes(StandardCharsets.UTF_8));
       } else {
@@ -30,13 +30,13 @@ final class LogDirectory {
       }
     } catch (IOException gone) {
       throw missing();
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
 
   /** Refuses symlinks that leave the directory, because a pod with write access could link to any file of the node. */
-  private Path inside(String name) throws IOException {
+  private Path resolveInRoot(String name) throws IOException {
     var top = root.toRealPath();
     var path = top.resolve(name.replaceAll("^/+", "")).toRealPath();
     if (!path.startsWith(top) || !(Files.isRegularFile(path) || Files.isDirectory(path))) {
@@ -66,11 +66,11 @@ final class LogDirectory {
 
   private static void send(HttpCall call, Path file) throws IOException, InterruptedException {
     try (var in = Files.newInputStream(file)) {
-      var answer = new PacedStream(call.begin(200, "text/plain; charset=utf-8", List.of()));
-      for (var piece = in.readNBytes(PIECE_BYTES); piece.length > 0; piece = in.readNBytes(PIECE_BYTES)) {
-        answer.write(piece);
+      var response = new BlockingResponseStream(call.begin(200, "text/plain; charset=utf-8", List.of()));
+      for (var chunk = in.readNBytes(BUFFER_BYTES); chunk.length > 0; chunk = in.readNBytes(BUFFER_BYTES)) {
+        response.write(chunk);
       }
-      answer.end();
+      response.end();
     }
   }
 }

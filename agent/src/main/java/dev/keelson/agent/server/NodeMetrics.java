@@ -43,7 +43,7 @@ final class NodeMetrics {
     return counts;
   }
 
-  byte[] page() {
-    return new Registry(Stream.concat(own.stream(), others.get().stream()).toList()).page();
+  byte[] render() {
+    return new Registry(Stream.concat(own.stream(), others.get().stream()).toList()).render();
   }
 }

@@ -59,11 +59,12 @@ public final class NodeServer implements AutoCloseable {
     var authentication = new ClientAuthentication(() -> certificates, client, clock);
     var authorization = new NodeAuthorization(settings.nodeName(), new AccessReviews(client, clock));
     var threads = Threads.executor("node-api");
-    var pages = new RequestHandlers(settings, nodePods, streams, stats, metrics, peers, clock);
+    var handlers = new RequestHandlers(settings, nodePods, streams, stats, metrics, peers, clock);
     try {
       var http = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(),
-          new RequestDispatcher(authentication, authorization, pages, new VolumeHandlers(volumes), upgrades, threads),
-          HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX), CallMetrics.NONE, threads);
+          new RequestDispatcher(authentication, authorization, handlers, new VolumeHandlers(volumes), upgrades,
+              threads),
+          HttpServerLimits.DEFAULT.withBodyBytesMax(BODY_BYTES_MAX), CallMetrics.NONE, threads);
       return new NodeServer(http, threads, tls, identity, authorities);
     } catch (IOException refused) {
       threads.shutdownNow();
@@ -72,7 +73,7 @@ public final class NodeServer implements AutoCloseable {
   }
 
   /** Presents this certificate on new connections. */
-  public synchronized void present(Identity renewed) throws IOException {
+  public synchronized void setCertificate(Identity renewed) throws IOException {
     tls.replace(renewed.key(), renewed.chain(), clientAuthorities.get());
     identity = renewed;
   }
@@ -80,7 +81,7 @@ public final class NodeServer implements AutoCloseable {
   /** Accepts only client certificates of these CAs from now on. */
   public synchronized void trust(List<X509Certificate> authorities) throws IOException {
     clientAuthorities.set(List.copyOf(authorities));
-    present(identity);
+    setCertificate(identity);
   }
 
   public int port() {

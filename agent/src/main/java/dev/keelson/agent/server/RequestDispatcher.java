@@ -17,16 +17,16 @@ final class RequestDispatcher implements HttpHandler {
 
   private final ClientAuthentication authentication;
   private final NodeAuthorization nodeAuthorization;
-  private final RequestHandlers pages;
+  private final RequestHandlers handlers;
   private final VolumeHandlers volumes;
   private final UpgradeHandler upgrades;
   private final Executor threads;
 
-  RequestDispatcher(ClientAuthentication authentication, NodeAuthorization nodeAuthorization, RequestHandlers pages,
+  RequestDispatcher(ClientAuthentication authentication, NodeAuthorization nodeAuthorization, RequestHandlers handlers,
       VolumeHandlers volumes, UpgradeHandler upgrades, Executor threads) {
     this.authentication = authentication;
     this.nodeAuthorization = nodeAuthorization;
-    this.pages = pages;
+    this.handlers = handlers;
     this.volumes = volumes;
     this.upgrades = upgrades;
     this.threads = threads;
@@ -34,40 +34,41 @@ final class RequestDispatcher implements HttpHandler {
 
   @Override
   public void handle(HttpCall call) {
-    threads.execute(() -> guard(call, () -> {
+    threads.execute(() -> catchErrors(call, () -> {
       var route = Route.of(call.path());
       switch (route.page()) {
-        case VolumeHandlers.STREAM_PAGE -> volumes.answer(call, route);
-        case VolumeHandlers.PAGE -> serve(call, () -> volumes.answer(call, route));
-        case UpgradeHandler.PAGE -> serve(call, () -> upgrades.answer(call));
-        default -> serve(call, () -> pages.answer(call, route));
+        case VolumeHandlers.STREAM_ENDPOINT -> volumes.handleRequest(call, route);
+        case VolumeHandlers.ENDPOINT -> authorizeAndRun(call, () -> volumes.handleRequest(call, route));
+        case UpgradeHandler.ENDPOINT -> authorizeAndRun(call, () -> upgrades.handleRequest(call));
+        default -> authorizeAndRun(call, () -> handlers.handleRequest(call, route));
       }
     }));
   }
 
   @Override
   public void checkAccess(HttpCall call, Runnable admitted) {
-    threads.execute(() -> guard(call, () -> serve(call, admitted)));
+    threads.execute(() -> catchErrors(call, () -> authorizeAndRun(call, admitted)));
   }
 
   /** Responds with 413, unless authentication or authorization fails. */
   @Override
   public void refuseBody(HttpCall call) {
-    threads.execute(() -> guard(call, () -> serve(call, () -> refuse(call, 413, "request body is too large"))));
+    threads.execute(() ->
+        catchErrors(call, () -> authorizeAndRun(call, () -> refuse(call, 413, "request body is too large"))));
   }
 
-  private void serve(HttpCall call, Runnable answer) {
+  private void authorizeAndRun(HttpCall call, Runnable action) {
     var route = Route.of(call.path());
     var user = authentication.identify(call);
     call.authenticated();
     // A server's peer probe skips authorization: the review could go to the very machine that is to be probed.
-    if (!(route.page().equals(Machines.PAGE) && user.name().equals(Machines.SERVER_USER))) {
+    if (!(route.page().equals(Machines.REACHABILITY_PATH) && user.name().equals(Machines.SERVER_USER))) {
       nodeAuthorization.require(user, NodePermission.of(call.method(), route));
     }
-    answer.run();
+    action.run();
   }
 
-  private static void guard(HttpCall call, Runnable work) {
+  private static void catchErrors(HttpCall call, Runnable work) {
     try {
       work.run();
     } catch (Refusal refused) {
@@ -83,8 +84,8 @@ final class RequestDispatcher implements HttpHandler {
   static void refuse(HttpCall call, int status, String text) {
     try {
       call.respond(status, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
-    } catch (IllegalStateException answered) {
-      LOG.debug("{} {} failed after the response had started", call.method(), call.path(), answered);
+    } catch (IllegalStateException responded) {
+      LOG.debug("{} {} failed after the response had started", call.method(), call.path(), responded);
     }
   }
 }

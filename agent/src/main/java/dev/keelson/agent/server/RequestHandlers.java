@@ -17,8 +17,9 @@ import java.util.function.Function;
 /** Routes an authorized request by the first segment of its path. Runs on the request's thread. */
 final class RequestHandlers {
   /** Endpoints without subpaths. */
-  private static final Set<String> LEAVES = Set.of("healthz", "pods", "runningpods", "configz", "flagz", "statusz");
-  private static final List<String> DEBUGGING = List.of("/configz", "/flagz", "/healthz", "/metrics");
+  private static final Set<String> LEAF_ENDPOINTS = Set.of("healthz", "pods", "runningpods", "configz", "flagz",
+      "statusz");
+  private static final List<String> DEBUG_PATHS = List.of("/configz", "/flagz", "/healthz", "/metrics");
   /** The names of kubelet's health checks. */
   private static final Set<String> CHECKS = Set.of("ping", "log", "syncloop");
   private static final String JSON = "application/json";
@@ -49,26 +50,26 @@ final class RequestHandlers {
     this.sources = sources;
   }
 
-  void answer(HttpCall call, Route route) {
-    if (LEAVES.contains(route.page()) && !String.join("", route.rest()).isEmpty() && !isHealthCheck(route)) {
+  void handleRequest(HttpCall call, Route route) {
+    if (LEAF_ENDPOINTS.contains(route.page()) && !String.join("", route.rest()).isEmpty() && !isHealthCheck(route)) {
       throw notFound();
     }
     switch (route.page()) {
       case "healthz" -> reply(call, TEXT, "ok");
       case "pods" -> reply(call, JSON, PodLists.all(nodePods.pods()).toString());
       case "runningpods" -> reply(call, JSON, PodLists.all(PodLists.running(nodePods.pods())).toString());
-      case "containerLogs" -> logs.answer(call, route);
+      case "containerLogs" -> logs.handleRequest(call, route);
       case "exec" -> streams.exec(call, route);
       case "attach" -> streams.attach(call, route);
       case "portForward" -> streams.portForward(call, route);
       case "run" -> streams.run(call, route);
-      case "logs" -> directory.answer(call, route);
+      case "logs" -> directory.handleRequest(call, route);
       case "stats" -> stats(call, route);
       case "metrics" -> metrics(call, route);
-      case Machines.PAGE -> reply(call, TEXT, peers.apply(String.join("/", route.rest())).name());
+      case Machines.REACHABILITY_PATH -> reply(call, TEXT, peers.apply(String.join("/", route.rest())).name());
       case "configz" -> reply(call, JSON, settings.configuration().toString());
       case "flagz" -> reply(call, zpages.flagz(call.header("accept").orElse("")));
-      case "statusz" -> reply(call, zpages.statusz(call.header("accept").orElse(""), DEBUGGING));
+      case "statusz" -> reply(call, zpages.statusz(call.header("accept").orElse(""), DEBUG_PATHS));
       default -> throw notFound();
     }
   }
@@ -87,8 +88,8 @@ final class RequestHandlers {
 
   private void metrics(HttpCall call, Route route) {
     switch (String.join("/", route.rest())) {
-      case "" -> call.respond(200, Registry.CONTENT_TYPE, metrics.page());
-      case "probes" -> call.respond(200, Registry.CONTENT_TYPE, new Registry(sources.probes().get()).page());
+      case "" -> call.respond(200, Registry.CONTENT_TYPE, metrics.render());
+      case "probes" -> call.respond(200, Registry.CONTENT_TYPE, new Registry(sources.probes().get()).render());
       case "cadvisor" -> reply(call, Registry.CONTENT_TYPE, stats.cadvisor());
       case "resource" -> reply(call, Registry.CONTENT_TYPE, stats.resource());
       default -> throw notFound();

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.server.NodePods.PodContainer;
 import dev.keelson.agent.server.stream.Command;
 import dev.keelson.agent.server.stream.StreamProxy;
-import dev.keelson.agent.server.stream.StreamProxy.Ends;
+import dev.keelson.agent.server.stream.StreamProxy.StreamOptions;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
@@ -33,7 +33,7 @@ final class StreamHandlers {
 
   /** Proxies a stream, and returns when it is closed. */
   private interface StreamHandler {
-    void go() throws IOException, InterruptedException;
+    void proxy() throws IOException, InterruptedException;
   }
 
   void exec(HttpCall call, Route route) {
@@ -43,7 +43,7 @@ final class StreamHandlers {
       throw Refusals.badRequest("you must specify a command");
     }
     var id = running(ContainerReference.of(nodePods, route)).id();
-    go(call, () -> StreamProxy.toProcess(call,
+    proxy(call, () -> StreamProxy.toProcess(call,
         streams.exec(id, command, ends.stdin(), ends.stdout(), ends.stderr(), ends.tty()), ends));
   }
 
@@ -54,9 +54,9 @@ final class StreamHandlers {
     try {
       var result = Command.run(streams.exec(id, command, false, true, true, false));
       var status = Status.of(JSON.readTree(result.status()));
-      boolean well = status.status().equals("Success");
-      var text = well ? result.output() : result.output() + status.message();
-      call.respond(well ? 200 : 500, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
+      boolean succeeded = status.status().equals("Success");
+      var text = succeeded ? result.output() : result.output() + status.message();
+      call.respond(succeeded ? 200 : 500, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
     } catch (IOException refused) {
       throw new Refusal(Reason.UNKNOWN, String.valueOf(refused.getMessage()));
     }
@@ -67,7 +67,7 @@ final class StreamHandlers {
     var containerReference = ContainerReference.of(nodePods, route);
     var container = running(containerReference);
     var ends = ends(call, container.tty());
-    go(call, () -> StreamProxy.toProcess(call, attachment.open(containerReference, container, ends), ends));
+    proxy(call, () -> StreamProxy.toProcess(call, attachment.open(containerReference, container, ends), ends));
   }
 
   void portForward(HttpCall call, Route route) {
@@ -81,16 +81,16 @@ final class StreamHandlers {
       throw new Refusal(Reason.UNKNOWN, "pod \"%s\" is not running".formatted(parts.get(1)));
     }
     var ports = ports(call);
-    go(call, () -> StreamProxy.toPorts(call, streams.portForward(sandbox, ports)));
+    proxy(call, () -> StreamProxy.toPorts(call, streams.portForward(sandbox, ports)));
   }
 
-  private static void go(HttpCall call, StreamHandler handler) {
+  private static void proxy(HttpCall call, StreamHandler handler) {
     StreamProxy.requireUpgrade(call);
     try {
-      handler.go();
+      handler.proxy();
     } catch (IOException refused) {
       throw new Refusal(Reason.UNKNOWN, String.valueOf(refused.getMessage()));
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
@@ -101,8 +101,8 @@ final class StreamHandlers {
   }
 
   /** Reads which streams the client wants. A terminal has no separate stderr. */
-  private static Ends ends(HttpCall call, boolean tty) {
-    var ends = new Ends(flag(call, "input"), flag(call, "output"), flag(call, "error") && !tty, tty);
+  private static StreamOptions ends(HttpCall call, boolean tty) {
+    var ends = new StreamOptions(flag(call, "input"), flag(call, "output"), flag(call, "error") && !tty, tty);
     if (!ends.stdin() && !ends.stdout() && !ends.stderr()) {
       throw Refusals.badRequest("you must specify at least 1 of stdin, stdout, stderr");
     }

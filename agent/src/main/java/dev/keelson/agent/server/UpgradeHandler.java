@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.files.FileClient;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.upgrade.LocalUpgrades;
-import dev.keelson.orchestrator.upgrade.Order;
+import dev.keelson.orchestrator.upgrade.UpgradeOrder;
 import dev.keelson.serving.http.HttpCall;
 import java.nio.charset.StandardCharsets;
 
@@ -16,9 +16,9 @@ import java.nio.charset.StandardCharsets;
  * @param servers a connection with the node's own credentials
  */
 public record UpgradeHandler(LocalUpgrades upgrades, Transport servers) {
-  static final String PAGE = "upgrade";
+  static final String ENDPOINT = "upgrade";
 
-  void answer(HttpCall call) {
+  void handleRequest(HttpCall call) {
     if (call.method().equals("POST")) {
       followOrder();
     }
@@ -27,7 +27,8 @@ public record UpgradeHandler(LocalUpgrades upgrades, Transport servers) {
 
   private void followOrder() {
     try {
-      upgrades.follow(Order.of(new RestClient(servers).read(Order.PATH)), new FileClient(servers)::download);
+      upgrades.submit(UpgradeOrder.of(new RestClient(servers).read(UpgradeOrder.PATH)),
+          new FileClient(servers)::download);
     } catch (Refusal refused) {
       if (refused.code() != 404) {
         throw refused;

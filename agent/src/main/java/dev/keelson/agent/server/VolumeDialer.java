@@ -1,13 +1,13 @@
 package dev.keelson.agent.server;
 
-import dev.keelson.agent.volume.job.Link;
+import dev.keelson.agent.volume.job.PeerConnection;
 import dev.keelson.base.GoDialer;
 import dev.keelson.orchestrator.volume.data.Peer;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.client.ClientConnection;
 import dev.keelson.serving.http.client.ClientRequest;
-import dev.keelson.serving.http.client.Parsing;
 import dev.keelson.serving.http.client.Sockets;
+import dev.keelson.serving.http.client.Strictness;
 import dev.keelson.serving.http.tls.KeyStores;
 import java.io.IOException;
 import java.net.Socket;
@@ -31,12 +31,13 @@ public final class VolumeDialer {
   private VolumeDialer() {}
 
   /** Sends the token only to an agent whose certificate one of these CAs has issued to the peer's node. */
-  public static Link connect(Peer peer, String transfer, List<X509Certificate> authorities) throws IOException {
+  public static PeerConnection connect(Peer peer, String transfer, List<X509Certificate> authorities)
+      throws IOException {
     var address = Sockets.authority(peer.address(), peer.port());
     var headers = new ArrayList<>(VolumeHandlers.UPGRADE);
     headers.add(new Header(VolumeHandlers.TOKEN_HEADER, peer.token()));
     var request =
-        new ClientRequest("GET", "/" + VolumeHandlers.STREAM_PAGE + "/" + transfer, address, headers, new byte[0]);
+        new ClientRequest("GET", "/" + VolumeHandlers.STREAM_ENDPOINT + "/" + transfer, address, headers, new byte[0]);
     Socket plain;
     try {
       plain = GoDialer.connect(peer.address(), peer.port(), TIMEOUT);
@@ -52,13 +53,13 @@ public final class VolumeDialer {
     }
   }
 
-  private static Link upgrade(Socket plain, Peer peer, ClientRequest request, List<X509Certificate> authorities)
-      throws IOException, GeneralSecurityException, InvalidNameException {
+  private static PeerConnection upgrade(Socket plain, Peer peer, ClientRequest request,
+      List<X509Certificate> authorities) throws IOException, GeneralSecurityException, InvalidNameException {
     var tls = SSLContext.getInstance("TLS");
     tls.init(null, new TrustManager[] {KeyStores.trusting(authorities)}, null);
     plain.setTcpNoDelay(true);
     // A node reports its own addresses, but cannot choose the subject of its certificate.
-    var socket = Sockets.secure(tls, plain, peer.address(), false, TIMEOUT);
+    var socket = Sockets.startTls(tls, plain, peer.address(), false, TIMEOUT);
     var subject = socket.getSession().getPeerPrincipal().getName();
     if (!new LdapName(subject).getRdns().contains(new Rdn("CN", "system:node:" + peer.node()))) {
       throw new IOException("the certificate at its address belongs to " + subject + "; correct its --node-ip");
@@ -66,11 +67,11 @@ public final class VolumeDialer {
     // Closing the TLS socket would wait for a blocked write.
     var connection = new ClientConnection(plain, socket.getInputStream(), socket.getOutputStream());
     socket.setSoTimeout((int) TIMEOUT.toMillis());
-    var head = connection.send(request, Parsing.STRICT);
+    var head = connection.send(request, Strictness.STRICT);
     if (!head.isUpgrade()) {
       throw new IOException(new String(connection.body(head).readNBytes(ERROR_BYTES_MAX), StandardCharsets.UTF_8));
     }
     socket.setSoTimeout(0);
-    return new Link(connection.input(), connection.output(), connection::close);
+    return new PeerConnection(connection.input(), connection.output(), connection::close);
   }
 }

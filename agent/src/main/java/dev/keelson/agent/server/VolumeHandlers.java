@@ -1,6 +1,6 @@
 package dev.keelson.agent.server;
 
-import dev.keelson.agent.volume.job.Link;
+import dev.keelson.agent.volume.job.PeerConnection;
 import dev.keelson.agent.volume.job.VolumeService;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -14,16 +14,16 @@ import java.util.List;
 
 /** Serves the jobs and the inventory of local volumes, and the streams of moves. */
 record VolumeHandlers(VolumeService volumes) {
-  static final String PAGE = "volumes";
+  static final String ENDPOINT = "volumes";
   /** Nodes have no permissions on each other, so the token of a move alone authorizes this endpoint. */
-  static final String STREAM_PAGE = "volume-stream";
+  static final String STREAM_ENDPOINT = "volume-stream";
   static final String TOKEN_HEADER = "keelson-volume-token";
   static final List<Header> UPGRADE = List.of(new Header("Connection", "Upgrade"), new Header("Upgrade", "rsync"));
 
-  void answer(HttpCall call, Route route) {
+  void handleRequest(HttpCall call, Route route) {
     var rest = String.join("/", route.rest());
     try {
-      if (route.page().equals(STREAM_PAGE)) {
+      if (route.page().equals(STREAM_ENDPOINT)) {
         volumes.receive(rest, call.header(TOKEN_HEADER).orElse(""), () -> upgrade(call));
       } else if (call.method().equals("GET") && rest.isEmpty()) {
         reply(call, volumes.inventory());
@@ -49,13 +49,13 @@ record VolumeHandlers(VolumeService volumes) {
     }
   }
 
-  private static Link upgrade(HttpCall call) {
+  private static PeerConnection upgrade(HttpCall call) {
     if (!call.canUpgrade()) {
       throw new Refusal(Reason.BAD_REQUEST, "a volume stream needs HTTP/1.1");
     }
     call.authenticated();
     var tunnel = call.upgrade(UPGRADE);
-    return new Link(tunnel.input(), tunnel.output(), tunnel::close);
+    return new PeerConnection(tunnel.input(), tunnel.output(), tunnel::close);
   }
 
   private static void reply(HttpCall call, Object body) {

@@ -1,6 +1,6 @@
 package dev.keelson.agent.stats;
 
-import dev.keelson.agent.cgroup.Transfers;
+import dev.keelson.agent.cgroup.IoStats;
 import dev.keelson.agent.cgroup.Usage;
 import dev.keelson.orchestrator.types.core.v1.Container;
 import java.time.Instant;
@@ -13,7 +13,7 @@ import java.time.Instant;
  * @param spec the container's spec; absent for a sandbox
  */
 record ContainerSample(String name, String id, String group, String image, Instant startedAt, Container spec,
-    Usage usage, Transfers transfers) {
+    Usage usage, IoStats transfers) {
   /** The name of the sandbox container, by which dashboards exclude it. */
   static final String SANDBOX = "POD";
 

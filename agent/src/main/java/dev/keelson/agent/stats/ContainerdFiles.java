@@ -19,30 +19,30 @@ final class ContainerdFiles {
   private static final Pattern UPPER =
       Pattern.compile("upperdir=(([^,]+)/io\\.containerd\\.snapshotter\\.v1\\.overlayfs/snapshots/\\d+/fs)");
 
-  private final Map<String, Places> placesById = new HashMap<>();
+  private final Map<String, OverlayPaths> pathsById = new HashMap<>();
 
-  private record Places(Path layer, Path root) {}
+  private record OverlayPaths(Path layer, Path root) {}
 
   ContainerdFiles(List<Mount> mounts) {
     for (var mount : mounts) {
       var target = TARGET.matcher(mount.target().toString());
       var upper = UPPER.matcher(mount.options());
       if (mount.type().equals("overlay") && target.matches() && upper.find()) {
-        placesById.put(target.group(1), new Places(Path.of(upper.group(1)), Path.of(upper.group(2))));
+        pathsById.put(target.group(1), new OverlayPaths(Path.of(upper.group(1)), Path.of(upper.group(2))));
       }
     }
   }
 
   /** Measures a container's writable layer. Containerd stops measuring one that has a path longer than PATH_MAX. */
   Footprint layer(String id) throws IOException {
-    var places = placesById.get(id);
-    return places == null ? Footprint.NONE : FileTree.footprint(places.layer());
+    var paths = pathsById.get(id);
+    return paths == null ? Footprint.NONE : FileTree.footprint(paths.layer());
   }
 
   /** Measures a sandbox's {@code /etc/resolv.conf} and {@code /etc/hostname}; zero for any other container. */
   Footprint sandbox(String id) throws IOException {
-    var places = placesById.get(id);
-    return places == null ? Footprint.NONE
-        : FileTree.footprint(places.root().resolve("io.containerd.grpc.v1.cri/sandboxes").resolve(id));
+    var paths = pathsById.get(id);
+    return paths == null ? Footprint.NONE
+        : FileTree.footprint(paths.root().resolve("io.containerd.grpc.v1.cri/sandboxes").resolve(id));
   }
 }

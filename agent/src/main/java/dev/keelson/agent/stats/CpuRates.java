@@ -9,9 +9,9 @@ import java.util.concurrent.locks.ReentrantLock;
 /** Computes CPU usage per second from the previous reading. Thread-safe. */
 final class CpuRates {
   /** A shorter interval would measure mostly noise. */
-  private static final Duration BETWEEN_MIN = Duration.ofSeconds(5);
+  private static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
 
-  private static final Duration KEPT = Duration.ofMinutes(10);
+  private static final Duration RETENTION = Duration.ofMinutes(10);
   private static final double MILLIS_PER_SECOND = 1e3;
 
   /** The id of the whole node. */
@@ -34,7 +34,7 @@ final class CpuRates {
     try {
       var last = samples.getOrDefault(id, new Sample(since, id.equals(NODE) ? nodeNanosAtStart : 0, 0));
       var between = Duration.between(last.at(), now);
-      if (samples.containsKey(id) && between.compareTo(BETWEEN_MIN) < 0) {
+      if (samples.containsKey(id) && between.compareTo(MIN_INTERVAL) < 0) {
         return last.perSecond();
       }
       // Start times are known to a second only, so a first interval cannot be taken as shorter than that.
@@ -51,7 +51,7 @@ final class CpuRates {
   void forgetOld(Instant now) {
     lock.lock();
     try {
-      samples.values().removeIf(sample -> sample.at().plus(KEPT).isBefore(now));
+      samples.values().removeIf(sample -> sample.at().plus(RETENTION).isBefore(now));
     } finally {
       lock.unlock();
     }

@@ -3,7 +3,7 @@ package dev.keelson.agent.stats;
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.linux.Linux;
-import dev.keelson.agent.runtime.gc.KeptContainer;
+import dev.keelson.agent.runtime.gc.ContainerInfo;
 import dev.keelson.agent.runtime.gc.RuntimeContents;
 import dev.keelson.agent.volume.Volumes;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -33,7 +33,7 @@ public record DiskUsage(Volumes volumes, RuntimeContents runtime) {
   }
 
   /** Like {@link #written(List)}, but also walks the containers' files, so that no pod can evade eviction. */
-  public List<PodDiskUsage> verified(List<Pod> pods, PodCgroups cgroups, Linux linux) {
+  public List<PodDiskUsage> verifiedUsage(List<Pod> pods, PodCgroups cgroups, Linux linux) {
     var layers = new HashMap<String, Footprint>(measure("writable layers", runtime::layers, Map.of()));
     var files = new ContainerdFiles(measure("overlay mounts", linux::mounts, List.of()));
     var sandboxes = new HashMap<String, Footprint>();
@@ -50,7 +50,7 @@ public record DiskUsage(Volumes volumes, RuntimeContents runtime) {
   }
 
   private List<PodDiskUsage> pods(List<Pod> pods, Map<String, Footprint> layers, Map<String, Footprint> sandboxByUid) {
-    List<KeptContainer> containers = measure("containers", runtime::containers, List.of());
+    List<ContainerInfo> containers = measure("containers", runtime::containers, List.of());
     var written = new ArrayList<PodDiskUsage>();
     for (var pod : pods) {
       var uid = pod.uid();
@@ -62,17 +62,17 @@ public record DiskUsage(Volumes volumes, RuntimeContents runtime) {
     return written;
   }
 
-  private static <T> T measure(String what, Measurement<T> measurement, T nothing) {
+  private static <T> T measure(String what, Measurement<T> measurement, T fallback) {
     try {
       return measurement.take();
     } catch (IOException | RuntimeException failed) {
       LOG.warn("Failed to measure the disk usage of {}: {}", what, failed.toString());
-      return nothing;
+      return fallback;
     }
   }
 
   /** Returns the usage of one pod's containers by name. Terminated instances of a container count too. */
-  static Map<String, Footprint> written(List<KeptContainer> containers, Map<String, Footprint> layers)
+  static Map<String, Footprint> written(List<ContainerInfo> containers, Map<String, Footprint> layers)
       throws IOException {
     var footprints = new HashMap<String, Footprint>();
     for (var container : containers) {
@@ -84,7 +84,7 @@ public record DiskUsage(Volumes volumes, RuntimeContents runtime) {
     return footprints;
   }
 
-  private static Footprint logs(KeptContainer container) throws IOException {
+  private static Footprint logs(ContainerInfo container) throws IOException {
     var directory = container.log().getParent();
     var sum = Footprint.NONE;
     if (directory != null && Files.isDirectory(directory)) {
@@ -107,7 +107,7 @@ public record DiskUsage(Volumes volumes, RuntimeContents runtime) {
   }
 
   /** Returns the eviction message if a volume of the pod exceeds its size limit. */
-  public Optional<String> excess(Pod pod) throws IOException {
-    return volumes.excess(pod);
+  public Optional<String> sizeLimitViolation(Pod pod) throws IOException {
+    return volumes.sizeLimitViolation(pod);
   }
 }

@@ -13,9 +13,9 @@ record InterfaceSample(String name, Traffic received, Traffic sent) {
   record Traffic(long bytes, long packets, long errors, long dropped) {}
 
   /** The kernel writes eight numbers of each direction. */
-  private static final int SENT = 8;
+  private static final int SENT_OFFSET = 8;
 
-  private static final int NUMBERS = 16;
+  private static final int COLUMNS = 16;
 
   /** Reads the interfaces that a process sees, except the loopback; none if the process has exited. */
   static List<InterfaceSample> of(Path proc, long process) {
@@ -36,8 +36,8 @@ record InterfaceSample(String name, Traffic received, Traffic sent) {
       var name = line.substring(0, Math.max(0, colon)).strip();
       if (!name.isEmpty() && !name.equals("lo")) {
         var numbers = List.of(line.substring(colon + 1).strip().split("\\s+", -1)).stream().map(Long::valueOf).toList();
-        if (numbers.size() >= NUMBERS) {
-          readings.add(new InterfaceSample(name, traffic(numbers, 0), traffic(numbers, SENT)));
+        if (numbers.size() >= COLUMNS) {
+          readings.add(new InterfaceSample(name, traffic(numbers, 0), traffic(numbers, SENT_OFFSET)));
         }
       }
     }

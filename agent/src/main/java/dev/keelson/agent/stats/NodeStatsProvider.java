@@ -2,7 +2,7 @@ package dev.keelson.agent.stats;
 
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.cgroup.Usage;
-import dev.keelson.agent.node.machine.Gauge;
+import dev.keelson.agent.node.machine.ResourceMeter;
 import dev.keelson.agent.server.StatsProvider;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
@@ -18,11 +18,11 @@ import java.util.function.Supplier;
 
 /** Reads this node's statistics from cgroups and /proc. Thread-safe. */
 public final class NodeStatsProvider implements StatsProvider {
-  private static final Usage NOTHING =
+  private static final Usage NO_USAGE =
       new Usage(0, new Usage.Memory(0, 0, 0, 0, 0, 0, 0, 0), new Usage.Throttling(0, 0, 0), 0, 0);
 
-  private final About about;
-  private final Gauge gauge;
+  private final NodeDescription facts;
+  private final ResourceMeter gauge;
   private final PodCgroups cgroups;
   private final DiskUsage disk;
   private final Supplier<Collection<Pod>> pods;
@@ -36,12 +36,12 @@ public final class NodeStatsProvider implements StatsProvider {
    * @param proc the kernel's {@code /proc}
    * @param startedAt when the agent was started
    */
-  public record About(String name, Path proc, long processors, long memoryBytes, Instant startedAt) {}
+  public record NodeDescription(String name, Path proc, long processors, long memoryBytes, Instant startedAt) {}
 
   /** Reads the node's CPU time so far, as the base of the first rate. The pods must include their status. */
-  public NodeStatsProvider(About about, Gauge gauge, PodCgroups cgroups, DiskUsage disk,
+  public NodeStatsProvider(NodeDescription facts, ResourceMeter gauge, PodCgroups cgroups, DiskUsage disk,
       Supplier<Collection<Pod>> pods, UsageHistory history, InstantSource clock) {
-    this.about = about;
+    this.facts = facts;
     this.gauge = gauge;
     this.cgroups = cgroups;
     this.disk = disk;
@@ -53,20 +53,20 @@ public final class NodeStatsProvider implements StatsProvider {
 
   private static long cpuNanos(PodCgroups cgroups) {
     try {
-      return cgroups.nodeUsage().orElse(NOTHING).cpuNanos();
+      return cgroups.nodeUsage().orElse(NO_USAGE).cpuNanos();
     } catch (IOException unreadable) {
       return 0; // requests read the same files and report the error
     }
   }
 
   /** Builds the body of a response, and may read files for that. */
-  private interface Page {
+  private interface Renderer {
     String write(Instant now, List<PodSample> pods) throws IOException;
   }
 
-  private String page(Page page) {
+  private String render(Renderer renderer) {
     try {
-      return page.write(clock.instant(), new PodStatsReader(about.proc(), cgroups).read(pods.get()));
+      return renderer.write(clock.instant(), new PodStatsReader(facts.proc(), cgroups).read(pods.get()));
     } catch (IOException unreadable) {
       throw new UncheckedIOException("failed to read pod statistics: " + unreadable.getMessage(), unreadable);
     }
@@ -74,38 +74,38 @@ public final class NodeStatsProvider implements StatsProvider {
 
   @Override
   public String history() {
-    return history.page();
+    return history.toJson();
   }
 
   @Override
   public String resource() {
-    return page((now, readings) ->
-        ResourcePage.write(now, cgroups.nodeUsage().orElse(NOTHING), gauge.swap().used(), readings));
+    return render((now, readings) ->
+        ResourceMetricsText.write(now, cgroups.nodeUsage().orElse(NO_USAGE), gauge.swap().used(), readings));
   }
 
   @Override
   public String cadvisor() {
-    return page((now, readings) -> {
+    return render((now, readings) -> {
       var groups = new LinkedHashMap<String, Usage>();
-      groups.put("/", cgroups.nodeUsage().orElse(NOTHING));
-      groups.put(cgroups.top(), cgroups.usage().orElse(NOTHING));
-      return CadvisorPage.write(now, about.processors(), about.memoryBytes(), groups, readings);
+      groups.put("/", cgroups.nodeUsage().orElse(NO_USAGE));
+      groups.put(cgroups.top(), cgroups.usage().orElse(NO_USAGE));
+      return CadvisorMetricsText.write(now, facts.processors(), facts.memoryBytes(), groups, readings);
     });
   }
 
   @Override
   public String summary() {
-    return page((now, readings) -> {
+    return render((now, readings) -> {
       var objects = readings.stream().map(PodSample::pod).toList();
       var written = disk.written(objects);
       var writtenByUid = new HashMap<String, PodDiskUsage>();
       for (int i = 0; i < written.size(); i++) {
         writtenByUid.put(readings.get(i).uid(), written.get(i));
       }
-      var node = new NodeSample(about.name(), about.startedAt(), cgroups.nodeUsage().orElse(NOTHING),
-          InterfaceSample.of(about.proc(), ProcessHandle.current().pid()), gauge.swap());
+      var node = new NodeSample(facts.name(), facts.startedAt(), cgroups.nodeUsage().orElse(NO_USAGE),
+          InterfaceSample.of(facts.proc(), ProcessHandle.current().pid()), gauge.swap());
       rates.forgetOld(now);
-      return new SummaryPage(rates, now, gauge.read())
+      return new SummaryWriter(rates, now, gauge.read())
           .write(node, readings, writtenByUid, disk.volumes().measured(objects));
     });
   }

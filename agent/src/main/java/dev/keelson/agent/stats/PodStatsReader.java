@@ -63,11 +63,11 @@ record PodStatsReader(Path proc, PodCgroups cgroups) {
     var started = status.isPresent() ? status.state().running().startedAt() : pod.status().startTime();
     var spec = Containers.find(pod.spec(), name).orElse(Container.ABSENT);
     return new ContainerSample(name, id, group, status.image(), started.orElse(Instant.EPOCH), spec,
-        usage, cgroups.transfers(group));
+        usage, cgroups.ioStats(group));
   }
 
   private List<InterfaceSample> interfaces(Pod pod) throws IOException {
     return pod.spec().hostNetwork() ? List.of()
-        : cgroups.process(pod).map(process -> InterfaceSample.of(proc, process)).orElse(List.of());
+        : cgroups.anyPid(pod).map(process -> InterfaceSample.of(proc, process)).orElse(List.of());
   }
 }

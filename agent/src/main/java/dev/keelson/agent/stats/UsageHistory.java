@@ -27,7 +27,7 @@ public final class UsageHistory implements AutoCloseable {
   /** An hour of intervals. */
   private static final int READINGS_MAX = 121;
   /** A shorter interval would measure mostly noise. */
-  private static final Duration BETWEEN_MIN = Duration.ofSeconds(5);
+  private static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
 
   private final Source source;
   private final InstantSource clock;
@@ -83,7 +83,7 @@ public final class UsageHistory implements AutoCloseable {
   }
 
   /** Returns the samples as JSON, from the oldest to now. Each sample has the mean CPU usage since the one before. */
-  String page() {
+  String toJson() {
     var all = new ArrayList<Reading>();
     lock.lock();
     try {
@@ -92,20 +92,20 @@ public final class UsageHistory implements AutoCloseable {
       lock.unlock();
     }
     read().ifPresent(all::add);
-    var page = JsonNodeFactory.instance.objectNode();
-    var samples = page.putArray("samples");
+    var json = JsonNodeFactory.instance.objectNode();
+    var samples = json.putArray("samples");
     for (int i = 1; i < all.size(); i++) {
       var before = all.get(i - 1);
       var reading = all.get(i);
       var between = Duration.between(before.time(), reading.time());
-      if (between.compareTo(BETWEEN_MIN) >= 0) {
+      if (between.compareTo(MIN_INTERVAL) >= 0) {
         long used = Math.max(0, reading.cpuNanos() - before.cpuNanos());
         samples.addObject().put("time", reading.time().toString())
             .put("usageNanoCores", Math.round(used * 1e3 / between.toMillis()))
             .put("workingSetBytes", reading.memoryBytes());
       }
     }
-    return page.toString();
+    return json.toString();
   }
 
   @Override

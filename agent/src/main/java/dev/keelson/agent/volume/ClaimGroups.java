@@ -33,7 +33,7 @@ record ClaimGroups(Path pods, EventRecorder events) {
       return;
     }
     if (!readOnly) {
-      ownership.shareAsAsked(pod, data);
+      ownership.applyByPolicy(pod, data);
     }
   }
 
@@ -49,7 +49,7 @@ record ClaimGroups(Path pods, EventRecorder events) {
   }
 
   private static boolean uses(PodDirectory pod, Path data) throws IOException {
-    try (var links = Files.newDirectoryStream(pod.volume(Claim.KIND, ""))) {
+    try (var links = Files.newDirectoryStream(pod.volume(ClaimVolume.KIND, ""))) {
       for (var link : links) {
         if (Files.readSymbolicLink(link).equals(data)) {
           return true;

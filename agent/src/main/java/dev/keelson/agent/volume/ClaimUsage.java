@@ -50,7 +50,7 @@ public final class ClaimUsage {
   }
 
   /** Ends the pause if one of these directories has no result. */
-  public synchronized void hurry(Set<Path> directories) {
+  public synchronized void expedite(Set<Path> directories) {
     if (!due.equals(Instant.MAX) && !known.keySet().containsAll(directories)) {
       due = Instant.MIN;
     }

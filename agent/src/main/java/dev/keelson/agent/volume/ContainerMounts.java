@@ -44,20 +44,20 @@ final class ContainerMounts {
   }
 
   void add(VolumeMount mount, Volume volume, VolumeKind kind) throws ConfigFailure, IOException {
-    var part = mount.subPath();
-    if (part.isEmpty()) {
-      part = Expansion.expandWhole(mount.subPathExpr(), variables);
+    var relativePath = mount.subPath();
+    if (relativePath.isEmpty()) {
+      relativePath = Expansion.expandStrict(mount.subPathExpr(), variables);
     }
-    SubPaths.check(Path.of(part));
-    boolean whole = isTop(Path.of(part));
+    SubPaths.check(Path.of(relativePath));
+    boolean whole = isRoot(Path.of(relativePath));
     if (kind instanceof ImageVolume) {
-      var image = new MountPoint.ImageSource(volume.image().reference(), whole ? "" : part);
-      entries.add(new Entry(point(mount, "", true).from(image), false, whole));
+      var image = new MountPoint.ImageSource(volume.image().reference(), whole ? "" : relativePath);
+      entries.add(new Entry(point(mount, "", true).withImage(image), false, whole));
       return;
     }
-    var source = kind.place(directory, volume);
-    if (!part.isEmpty()) {
-      source = show(source, Path.of(part), volume, kind);
+    var source = kind.volumePath(directory, volume);
+    if (!relativePath.isEmpty()) {
+      source = mountSubPath(source, Path.of(relativePath), volume, kind);
     }
     boolean readOnly = kind.isReadOnly(volume) || mount.readOnly();
     entries.add(new Entry(point(mount, source.toString(), readOnly), kind.isVersioned(), whole));
@@ -70,20 +70,22 @@ final class ContainerMounts {
         mount.mountPropagation().orElse(MountPropagationMode.NONE));
   }
 
-  private static boolean isTop(Path part) {
-    return part.normalize().toString().isEmpty();
+  private static boolean isRoot(Path relativePath) {
+    return relativePath.normalize().toString().isEmpty();
   }
 
-  private Path show(Path place, Path part, Volume volume, VolumeKind kind) throws ConfigFailure, IOException {
+  private Path mountSubPath(Path volumeRoot, Path relativePath, Volume volume, VolumeKind kind) throws ConfigFailure,
+      IOException {
     var name = volume.name();
-    var found = kind.isVersioned() && !isTop(part) ? VersionedFiles.locate(place, part) : Optional.of(part);
+    var found = kind.isVersioned() && !isRoot(relativePath) ? VersionedFiles.locate(volumeRoot, relativePath)
+        : Optional.of(relativePath);
     if (found.isEmpty()) {
       // Kubelet creates this directory in the volume, where it would hide the key if that is added later.
-      var empty = directory.absentPart(name, container, entries.size());
+      var empty = directory.absentSubPath(name, container, entries.size());
       return Files.isDirectory(empty) ? empty : Permissions.makeDirectory(empty, Permissions.PUBLIC_DIRECTORY);
     }
-    var target = directory.part(name, container, entries.size());
-    subPaths.show(place, found.get(), !kind.isReadOnly(volume), target);
+    var target = directory.subPathMount(name, container, entries.size());
+    subPaths.bindMount(volumeRoot, found.get(), !kind.isReadOnly(volume), target);
     return target;
   }
 
@@ -99,17 +101,17 @@ final class ContainerMounts {
     if (outer.isEmpty()) {
       return;
     }
-    var place = Path.of(outer.get().point().hostPath());
+    var volumeRoot = Path.of(outer.get().point().hostPath());
     var path = outer.get().target().relativize(inner.target());
     var source = Path.of(inner.point().hostPath());
     boolean isDirectory = inner.point().image().isPresent() || subPaths.isMountedAsDirectory(source);
     if (outer.get().whole()) {
-      VersionedFiles.makeMountPoint(place, path, isDirectory);
-    } else if (Files.isDirectory(place) && !Files.exists(place.resolve(path))) {
+      VersionedFiles.makeMountPoint(volumeRoot, path, isDirectory);
+    } else if (Files.isDirectory(volumeRoot) && !Files.exists(volumeRoot.resolve(path))) {
       if (isDirectory) {
-        Permissions.makeDirectory(place.resolve(path), Permissions.PUBLIC_DIRECTORY);
+        Permissions.makeDirectory(volumeRoot.resolve(path), Permissions.PUBLIC_DIRECTORY);
       } else {
-        Files.createFile(Permissions.makeParents(place.resolve(path)));
+        Files.createFile(Permissions.makeParents(volumeRoot.resolve(path)));
       }
     }
   }

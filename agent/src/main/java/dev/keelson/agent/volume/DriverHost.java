@@ -24,8 +24,8 @@ record DriverHost(Tokens tokens, EventRecorder events, StorageOperations operati
   }
 
   @Override
-  public void finished(String operation, String driver, boolean succeeded, Duration took) {
-    operations.finished(operation, StorageOperations.ofDriver(driver), succeeded, took);
+  public void recordOperation(String operation, String driver, boolean succeeded, Duration took) {
+    operations.recordOperation(operation, StorageOperations.csiPlugin(driver), succeeded, took);
   }
 
   @Override

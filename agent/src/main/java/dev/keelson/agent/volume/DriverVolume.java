@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Sets up the volumes of CSI drivers: inline ones, and those that {@link Claim} passes on. Preparing one only requests
- * it; {@link Volumes} waits for all of a pod's volumes together.
+ * Sets up the volumes of CSI drivers: inline ones, and those that {@link ClaimVolume} passes on. Preparing one only
+ * requests it; {@link Volumes} waits for all of a pod's volumes together.
  *
  * <p>A link leads from the volume's name to its mount, so containers can restart without the API. It exists from the
  * request until the pod's release.
@@ -58,7 +58,7 @@ record DriverVolume(CsiVolumes csi) implements VolumeKind {
   }
 
   @Override
-  public Path place(PodDirectory directory, Volume volume) throws IOException {
+  public Path volumePath(PodDirectory directory, Volume volume) throws IOException {
     return Files.readSymbolicLink(link(directory, volume));
   }
 

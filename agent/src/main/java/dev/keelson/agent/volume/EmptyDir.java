@@ -23,7 +23,7 @@ final class EmptyDir implements VolumeKind {
   private static final String MEMORY = "Memory";
   private static final String HUGE_PAGES = "HugePages";
   private static final String HUGE_PAGES_RESOURCE = "hugepages-";
-  private static final int EVERYBODY = 0777;
+  private static final int WORLD_WRITABLE = 0777;
 
   private final Mounting mounting;
   private final long nodeMemoryBytes;
@@ -35,19 +35,19 @@ final class EmptyDir implements VolumeKind {
 
   @Override
   public void prepare(PodDirectory directory, Pod pod, Volume volume) throws ConfigFailure, IOException {
-    var place = place(directory, volume);
-    boolean fresh = !Files.isDirectory(place);
+    var location = volumePath(directory, volume);
+    boolean fresh = !Files.isDirectory(location);
     if (fresh) {
-      Permissions.makeDirectory(place, EVERYBODY);
+      Permissions.makeDirectory(location, WORLD_WRITABLE);
     }
     var medium = volume.emptyDir().medium();
     switch (medium) {
       case "" -> { }
-      case MEMORY -> fresh = mounting.memory(place, "mode=777" + size(pod, volume));
-      default -> fresh = mounting.hugePages(place, "mode=777,pagesize=" + pageBytes(pod, medium));
+      case MEMORY -> fresh = mounting.ensureTmpfs(location, "mode=777" + size(pod, volume));
+      default -> fresh = mounting.ensureHugetlbfs(location, "mode=777,pagesize=" + pageBytes(pod, medium));
     }
     if (fresh) {
-      Ownership.of(pod).share(place, false);
+      Ownership.of(pod).applyFsGroup(location, false);
     }
   }
 
@@ -78,14 +78,14 @@ final class EmptyDir implements VolumeKind {
 
   /** Returns the tmpfs size option: the least of the node's memory, the pod's memory limit and {@code sizeLimit}. */
   private String size(Pod pod, Volume volume) {
-    long ofVolume = volume.emptyDir().sizeLimit().orElse(Quantity.ZERO).value();
-    long ofPod = PodAmounts.cgroupLimit(pod.spec(), "memory").orElse(Quantity.ZERO).value();
-    long bytes = LongStream.of(nodeMemoryBytes, ofPod, ofVolume).filter(each -> each > 0).min().orElse(0);
+    long volumeLimit = volume.emptyDir().sizeLimit().orElse(Quantity.ZERO).value();
+    long podLimit = PodAmounts.cgroupLimit(pod.spec(), "memory").orElse(Quantity.ZERO).value();
+    long bytes = LongStream.of(nodeMemoryBytes, podLimit, volumeLimit).filter(each -> each > 0).min().orElse(0);
     return bytes > 0 ? ",size=" + bytes : "";
   }
 
   @Override
-  public Path place(PodDirectory directory, Volume volume) {
+  public Path volumePath(PodDirectory directory, Volume volume) {
     return directory.volume(KIND, volume.name());
   }
 }

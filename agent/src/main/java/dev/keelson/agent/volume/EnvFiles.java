@@ -26,7 +26,7 @@ record EnvFiles(Linux linux, PodDirectory directory) implements EnvFile.Reader {
       return Optional.empty();
     } catch (IOException failed) {
       throw new ConfigFailure(failed instanceof LinuxFailure linuxFailure
-          && linuxFailure.errno() == LinuxFailure.LEADS_OUT
+          && linuxFailure.errno() == LinuxFailure.EXDEV
           ? file + " leads out of the volume: symbolic links must be relative and stay inside it"
           : "cannot read " + file + ": " + failed.getMessage());
     }

@@ -15,7 +15,7 @@ final class HostPath implements VolumeKind {
   private static final int FILE_MODE = 0644;
 
   // The file type bits of st_mode; see inode(7).
-  private static final int TYPE = 0170000;
+  private static final int TYPE_MASK = 0170000;
   private static final int SOCKET = 0140000;
   private static final int BLOCK_DEVICE = 0060000;
   private static final int CHARACTER_DEVICE = 0020000;
@@ -26,7 +26,7 @@ final class HostPath implements VolumeKind {
   }
 
   @Override
-  public Path place(PodDirectory directory, Volume volume) {
+  public Path volumePath(PodDirectory directory, Volume volume) {
     return Path.of(volume.hostPath().path());
   }
 
@@ -38,19 +38,19 @@ final class HostPath implements VolumeKind {
         if (!Files.exists(path)) {
           Permissions.makeDirectory(path, Permissions.PUBLIC_DIRECTORY);
         }
-        demand(Files.isDirectory(path), path, "a directory");
+        require(Files.isDirectory(path), path, "a directory");
       }
       case FILE_OR_CREATE -> {
         if (!Files.exists(path)) {
           Permissions.set(Files.createFile(path), FILE_MODE);
         }
-        demand(Files.isRegularFile(path), path, "a file");
+        require(Files.isRegularFile(path), path, "a file");
       }
-      case DIRECTORY -> demand(Files.isDirectory(path), path, "a directory");
-      case FILE -> demand(Files.isRegularFile(path), path, "a file");
-      case SOCKET -> demand(isOf(path, SOCKET), path, "a socket file");
-      case CHAR_DEVICE -> demand(isOf(path, CHARACTER_DEVICE), path, "a character device");
-      case BLOCK_DEVICE -> demand(isOf(path, BLOCK_DEVICE), path, "a block device");
+      case DIRECTORY -> require(Files.isDirectory(path), path, "a directory");
+      case FILE -> require(Files.isRegularFile(path), path, "a file");
+      case SOCKET -> require(hasFileType(path, SOCKET), path, "a socket file");
+      case CHAR_DEVICE -> require(hasFileType(path, CHARACTER_DEVICE), path, "a character device");
+      case BLOCK_DEVICE -> require(hasFileType(path, BLOCK_DEVICE), path, "a block device");
     }
   }
 
@@ -64,11 +64,11 @@ final class HostPath implements VolumeKind {
     return path;
   }
 
-  private static boolean isOf(Path path, int type) throws IOException {
-    return Files.exists(path) && ((int) Files.getAttribute(path, "unix:mode") & TYPE) == type;
+  private static boolean hasFileType(Path path, int type) throws IOException {
+    return Files.exists(path) && ((int) Files.getAttribute(path, "unix:mode") & TYPE_MASK) == type;
   }
 
-  private static void demand(boolean fulfilled, Path path, String what) throws ConfigFailure {
+  private static void require(boolean fulfilled, Path path, String what) throws ConfigFailure {
     if (!fulfilled) {
       throw new ConfigFailure("hostPath type check failed: " + path + " is not " + what);
     }

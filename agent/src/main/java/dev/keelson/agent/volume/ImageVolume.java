@@ -11,7 +11,7 @@ final class ImageVolume implements VolumeKind {
   public void prepare(PodDirectory directory, Pod pod, Volume volume) {}
 
   @Override
-  public Path place(PodDirectory directory, Volume volume) throws IOException {
+  public Path volumePath(PodDirectory directory, Volume volume) throws IOException {
     throw new IOException("an image volume has no directory on the node");
   }
 }

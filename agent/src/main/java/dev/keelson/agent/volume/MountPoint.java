@@ -24,7 +24,7 @@ public record MountPoint(String containerPath, String hostPath, boolean readOnly
   }
 
   /** Returns this mount with an image as its source, which is always read-only. */
-  public MountPoint from(ImageSource source) {
+  public MountPoint withImage(ImageSource source) {
     return new MountPoint(containerPath, "", true, recursiveReadOnly, propagation, Optional.of(source));
   }
 }

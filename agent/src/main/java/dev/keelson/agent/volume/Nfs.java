@@ -52,7 +52,7 @@ final class Nfs implements VolumeKind {
   @Override
   public void prepare(PodDirectory directory, Pod pod, Volume volume)
       throws ConfigFailure, IOException, InterruptedException {
-    mount(PersistentVolumeSpec.empty().setNfs(volume.nfs()), place(directory, volume));
+    mount(PersistentVolumeSpec.empty().setNfs(volume.nfs()), volumePath(directory, volume));
   }
 
   /** Mounts a PersistentVolume under its own name, as kubelet does, and links the pod's volume to it. */
@@ -62,7 +62,7 @@ final class Nfs implements VolumeKind {
     boolean taken = pod.spec().volumes().stream().anyMatch(other -> other.hasNfs() && other.name().equals(name));
     var target = directory.volume(KIND, taken ? name + "_pv" : name);
     mount(spec(bound), target);
-    if (!has(directory, volume)) {
+    if (!isNfs(directory, volume)) {
       Files.createSymbolicLink(Permissions.makeParents(link(directory, volume)), target);
     }
   }
@@ -74,13 +74,13 @@ final class Nfs implements VolumeKind {
   }
 
   /** Whether a pod's volume is an inline export, or a claim that was prepared as one. */
-  boolean has(PodDirectory directory, Volume volume) {
-    return volume.hasNfs() || (Claim.isClaim(volume) && Files.isSymbolicLink(link(directory, volume)));
+  boolean isNfs(PodDirectory directory, Volume volume) {
+    return volume.hasNfs() || (ClaimVolume.isClaim(volume) && Files.isSymbolicLink(link(directory, volume)));
   }
 
   /** After a reboot, only the link and an empty directory are left. */
   boolean isMounted(PodDirectory directory, Volume volume) throws IOException {
-    return has(directory, volume) && mounting.isMounted(place(directory, volume));
+    return isNfs(directory, volume) && mounting.isMounted(volumePath(directory, volume));
   }
 
   private static Path link(PodDirectory directory, Volume volume) {
@@ -93,7 +93,7 @@ final class Nfs implements VolumeKind {
   }
 
   /** Stops waiting for the server, so that the pod can be deleted. Needs no pod lock. */
-  void abandon(PodDirectory directory) {
+  void cancelMounts(PodDirectory directory) {
     running.forEach((target, process) -> {
       if (target.startsWith(directory.directory())) {
         process.toHandle().destroyForcibly();
@@ -145,7 +145,7 @@ final class Nfs implements VolumeKind {
     Process process;
     try {
       // -n: an entry in /run/mount/utab would outlive the mount.
-      process = Tools.HERE.start(program, export, target.toString(), "-n", "-o", options);
+      process = Tools.HOST.start(program, export, target.toString(), "-n", "-o", options);
     } catch (ToolFailure missing) {
       throw new IOException("cannot run mount.nfs; install the package nfs-common or nfs-utils on the node", missing);
     }
@@ -165,7 +165,7 @@ final class Nfs implements VolumeKind {
   }
 
   @Override
-  public Path place(PodDirectory directory, Volume volume) throws IOException {
+  public Path volumePath(PodDirectory directory, Volume volume) throws IOException {
     return volume.hasNfs() ? directory.volume(KIND, volume.name()) : Files.readSymbolicLink(link(directory, volume));
   }
 

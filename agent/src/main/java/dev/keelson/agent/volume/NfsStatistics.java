@@ -47,25 +47,25 @@ final class NfsStatistics {
       for (var volume : pod.spec().volumes()) {
         try {
           if (nfs.isMounted(directory, volume)) {
-            var place = nfs.place(directory, volume);
-            queries.put(new Key(pod.uid(), volume.name()), () -> query(place));
+            var mountPoint = nfs.volumePath(directory, volume);
+            queries.put(new Key(pod.uid(), volume.name()), () -> query(mountPoint));
           }
         } catch (IOException gone) {
           // The pod is being deleted.
         }
       }
     }
-    return cache.of(queries);
+    return cache.collect(queries);
   }
 
-  private Optional<VolumeStats> query(Path place) {
+  private Optional<VolumeStats> query(Path mountPoint) {
     try {
-      var space = linux.space(place);
+      var space = linux.space(mountPoint);
       return Optional.of(new VolumeStats(clock.instant(),
           Optional.of(new Amounts(space.bytes(), space.bytesFree(), space.bytesUsed())),
           Optional.of(new Amounts(space.files(), space.filesFree(), space.files() - space.filesFree()))));
     } catch (IOException failed) {
-      LOG.debug("Failed to read the file system statistics of {}: {}", place, failed.toString());
+      LOG.debug("Failed to read the file system statistics of {}: {}", mountPoint, failed.toString());
       return Optional.empty();
     }
   }

@@ -24,22 +24,22 @@ record PodDirectory(Path directory) {
     return directory.resolve("plugins").resolve("kubernetes.io~nfs");
   }
 
-  Path parts() {
+  Path subPathsDirectory() {
     return directory.resolve("volume-subpaths");
   }
 
-  /** Whether a path below {@code pods} is in the {@link #parts} of some pod. */
-  static boolean isPart(Path pods, Path path) {
-    return path.startsWith(new PodDirectory(pods.resolve(pods.relativize(path).getName(0))).parts());
+  /** Whether a path below {@code pods} is in the {@link #subPathsDirectory} of some pod. */
+  static boolean isSubPathMount(Path pods, Path path) {
+    return path.startsWith(new PodDirectory(pods.resolve(pods.relativize(path).getName(0))).subPathsDirectory());
   }
 
   /** Returns the mount point of the subPath for one of a container's mounts. */
-  Path part(String volume, String container, int index) {
-    return parts().resolve(volume).resolve(container).resolve(Integer.toString(index));
+  Path subPathMount(String volume, String container, int index) {
+    return subPathsDirectory().resolve(volume).resolve(container).resolve(Integer.toString(index));
   }
 
   /** Returns the empty directory that is mounted for a {@code subPath} that a ConfigMap or Secret lacks. */
-  Path absentPart(String volume, String container, int index) {
+  Path absentSubPath(String volume, String container, int index) {
     return directory.resolve("absent-subpaths").resolve(volume).resolve(container).resolve(Integer.toString(index));
   }
 }

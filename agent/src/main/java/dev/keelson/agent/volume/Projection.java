@@ -23,7 +23,7 @@ import java.util.TreeMap;
 
 /** Computes the files of volumes from objects of the API, by their path in the volume. */
 final class Projection {
-  private static final int MODE_USUAL = 0644;
+  private static final int DEFAULT_MODE = 0644;
 
   /** The mode of tokens when the container's user is known. */
   private static final int TOKEN_MODE = 0600;
@@ -46,18 +46,18 @@ final class Projection {
     var files = new VolumeContents();
     if (volume.hasProjected()) {
       for (var source : volume.projected().sources()) {
-        add(files, pod, source, volume.projected().defaultMode().orElse(MODE_USUAL));
+        add(files, pod, source, volume.projected().defaultMode().orElse(DEFAULT_MODE));
       }
     } else if (volume.hasConfigMap()) {
       var map = volume.configMap();
       addContents(files, pod, new Keys(Source.CONFIG_MAP, map.name(), map.items(), map.optional()),
-          map.defaultMode().orElse(MODE_USUAL));
+          map.defaultMode().orElse(DEFAULT_MODE));
     } else if (volume.hasSecret()) {
       var secret = volume.secret();
       addContents(files, pod, new Keys(Source.SECRET, secret.secretName(), secret.items(), secret.optional()),
-          secret.defaultMode().orElse(MODE_USUAL));
+          secret.defaultMode().orElse(DEFAULT_MODE));
     } else {
-      addFields(files, pod, volume.downwardAPI().items(), volume.downwardAPI().defaultMode().orElse(MODE_USUAL));
+      addFields(files, pod, volume.downwardAPI().items(), volume.downwardAPI().defaultMode().orElse(DEFAULT_MODE));
     }
     return files.byPath();
   }

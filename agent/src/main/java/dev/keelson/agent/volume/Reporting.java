@@ -11,7 +11,7 @@ final class Reporting implements EventRecorder {
 
   private record Targets(EventRecorder events, PartHealth health) {}
 
-  void to(EventRecorder events, PartHealth health) {
+  void setTargets(EventRecorder events, PartHealth health) {
     targets = new Targets(events, health);
   }
 

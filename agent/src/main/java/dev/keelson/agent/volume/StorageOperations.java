@@ -1,7 +1,7 @@
 package dev.keelson.agent.volume;
 
 import dev.keelson.agent.csi.CsiDrivers;
-import dev.keelson.agent.metrics.Counts;
+import dev.keelson.agent.metrics.LabelledCounter;
 import dev.keelson.agent.metrics.Timer;
 import dev.keelson.orchestrator.types.core.v1.Volume;
 import dev.keelson.serving.metrics.Family;
@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** Counts and times the setup of volumes. Thread-safe. */
 final class StorageOperations {
-  static final String CLAIMS = "kubernetes.io/" + Claim.KIND;
+  static final String CLAIMS = "kubernetes.io/" + ClaimVolume.KIND;
   static final String NFS = "kubernetes.io/" + Nfs.KIND;
 
   private static final String MOUNT = "volume_mount";
@@ -26,23 +26,23 @@ final class StorageOperations {
 
   private final Timer durations = new Timer("storage_operation_duration_seconds", "Duration of setting up a volume.",
       CsiDrivers.BUCKETS, "operation_name", "volume_plugin", "status");
-  private final Counts errors = new Counts("storage_operation_errors_total", "Failed attempts to set up a volume.",
-      "operation_name", "volume_plugin");
+  private final LabelledCounter errors = new LabelledCounter("storage_operation_errors_total",
+      "Failed attempts to set up a volume.", "operation_name", "volume_plugin");
 
   static Optional<String> plugin(Volume volume) {
     return PLUGINS.entrySet().stream().filter(each -> volume.json().has(each.getKey()))
         .map(Map.Entry::getValue).findAny();
   }
 
-  void mounted(Optional<String> plugin, boolean succeeded, Duration took) {
-    plugin.ifPresent(name -> finished(MOUNT, name, succeeded, took));
+  void recordMount(Optional<String> plugin, boolean succeeded, Duration took) {
+    plugin.ifPresent(name -> recordOperation(MOUNT, name, succeeded, took));
   }
 
-  static String ofDriver(String driver) {
+  static String csiPlugin(String driver) {
     return "kubernetes.io/csi:" + driver;
   }
 
-  void finished(String operation, String plugin, boolean succeeded, Duration took) {
+  void recordOperation(String operation, String plugin, boolean succeeded, Duration took) {
     durations.of(operation, plugin, succeeded ? "success" : "fail-unknown").add(took);
     errors.of(operation, plugin).add(succeeded ? 0 : 1);
   }

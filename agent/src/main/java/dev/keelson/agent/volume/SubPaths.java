@@ -3,7 +3,7 @@ package dev.keelson.agent.volume;
 import dev.keelson.agent.linux.Linux;
 import dev.keelson.agent.linux.LinuxFailure;
 import dev.keelson.agent.linux.OpenDirectory;
-import dev.keelson.agent.linux.Opened;
+import dev.keelson.agent.linux.OpenHandle;
 import dev.keelson.agent.linux.RawPath;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.volume.files.Mounting;
@@ -30,7 +30,7 @@ final class SubPaths {
   private static final Logger LOG = LoggerFactory.getLogger(SubPaths.class);
 
   /** The depth of a mount point: volume, container, index. */
-  private static final int PLACE_DEPTH = 3;
+  private static final int MOUNT_POINT_DEPTH = 3;
 
   /** Twice PATH_MAX. With escapes it stays well below the 64 KiB that runc accepts for a line of the mount table. */
   private static final int ROOT_CHARS_MAX = 8_192;
@@ -41,7 +41,7 @@ final class SubPaths {
   /** How many subPaths this agent has mounted. */
   private final AtomicLong binds = new AtomicLong();
   /** The value of {@link #binds} before the mount table last showed no subPath. */
-  private volatile long noneAt = -1;
+  private volatile long bindsWhenEmpty = -1;
 
   SubPaths(Linux linux) {
     this.linux = linux;
@@ -49,21 +49,21 @@ final class SubPaths {
   }
 
   /** Rejects a path that leaves the volume. The API cannot check the values of variables in {@code subPathExpr}. */
-  static void check(Path part) throws ConfigFailure {
-    if (part.isAbsolute() || List.of(part.toString().split("/")).contains("..")) {
-      throw new ConfigFailure("subPath " + part + " leads out of the volume: it must be relative and have no '..'");
+  static void check(Path subPath) throws ConfigFailure {
+    if (subPath.isAbsolute() || List.of(subPath.toString().split("/")).contains("..")) {
+      throw new ConfigFailure("subPath " + subPath + " leads out of the volume: it must be relative and have no '..'");
     }
   }
 
   /**
    * Bind-mounts a subPath of a volume at a target in the agent's directory, replacing what is there.
    *
-   * @param making whether to create a directory if the subPath does not exist
+   * @param create whether to create a directory if the subPath does not exist
    */
-  void show(Path volume, Path part, boolean making, Path target) throws ConfigFailure, IOException {
-    mounting.clear(target);
+  void bindMount(Path volume, Path subPath, boolean create, Path target) throws ConfigFailure, IOException {
+    mounting.unmountAll(target);
     Files.deleteIfExists(target);
-    try (var source = access(volume, () -> open(volume, part, making))) {
+    try (var source = access(volume, () -> open(volume, subPath, create))) {
       if (source.isDirectory()) {
         Permissions.makeDirectory(target, Permissions.PUBLIC_DIRECTORY);
       } else {
@@ -73,24 +73,24 @@ final class SubPaths {
       linux.bind(source.file().path(), target);
       binds.incrementAndGet();
     } catch (NoSuchFileException missing) {
-      throw new ConfigFailure("subPath " + part + " does not exist in the volume");
+      throw new ConfigFailure("subPath " + subPath + " does not exist in the volume");
     } catch (LinuxFailure failure) {
-      if (failure.errno() == LinuxFailure.LEADS_OUT) {
-        throw new ConfigFailure("subPath " + part + " leads out of the volume");
+      if (failure.errno() == LinuxFailure.EXDEV) {
+        throw new ConfigFailure("subPath " + subPath + " leads out of the volume");
       }
       throw failure;
     }
   }
 
-  private record Source(Opened file, boolean isDirectory) implements Closeable {
+  private record Source(OpenHandle file, boolean isDirectory) implements Closeable {
     @Override
     public void close() throws IOException {
       file.close();
     }
   }
 
-  private Source open(Path volume, Path part, boolean making) throws IOException {
-    var opened = making ? openOrMake(volume, part) : linux.openBelow(volume, part);
+  private Source open(Path volume, Path subPath, boolean create) throws IOException {
+    var opened = create ? openOrCreate(volume, subPath) : linux.openBelow(volume, subPath);
     try {
       var _ = opened.path().toRealPath(); // fails if links lead deeper than PATH_MAX; see detachOverlong
       return new Source(opened, Files.isDirectory(opened.path()));
@@ -111,7 +111,7 @@ final class SubPaths {
 
   /** False if no pod has a subPath, so that the mount table, which grows with the pods, need not be read. */
   boolean mayExist() {
-    return noneAt != binds.get();
+    return bindsWhenEmpty != binds.get();
   }
 
   /**
@@ -122,8 +122,8 @@ final class SubPaths {
   void detachOverlong(Path pods) throws IOException {
     long before = binds.get();
     var mounts = linux.mounts().stream().filter(mount -> mount.target().startsWith(pods)).toList();
-    if (mounts.stream().noneMatch(mount -> PodDirectory.isPart(pods, mount.target()))) {
-      noneAt = before;
+    if (mounts.stream().noneMatch(mount -> PodDirectory.isSubPathMount(pods, mount.target()))) {
+      bindsWhenEmpty = before;
     }
     for (var mount : mounts) {
       if (mount.root().toString().length() > ROOT_CHARS_MAX) {
@@ -142,31 +142,31 @@ final class SubPaths {
    * which may be valuable data.
    */
   void remove(PodDirectory directory) throws IOException {
-    if (Files.isDirectory(directory.parts())) {
-      mounting.clear(directory.parts());
-      try (var places = Files.walk(directory.parts(), PLACE_DEPTH)) {
-        for (var place : places.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(place);
+    if (Files.isDirectory(directory.subPathsDirectory())) {
+      mounting.unmountAll(directory.subPathsDirectory());
+      try (var mountPoints = Files.walk(directory.subPathsDirectory(), MOUNT_POINT_DEPTH)) {
+        for (var mountPoint : mountPoints.sorted(Comparator.reverseOrder()).toList()) {
+          Files.delete(mountPoint);
         }
       }
     }
   }
 
-  private Opened openOrMake(Path volume, Path part) throws IOException {
+  private OpenHandle openOrCreate(Path volume, Path subPath) throws IOException {
     try {
-      return linux.openBelow(volume, part);
+      return linux.openBelow(volume, subPath);
     } catch (NoSuchFileException missing) {
-      make(volume, part);
-      return linux.openBelow(volume, part);
+      createDirectory(volume, subPath);
+      return linux.openBelow(volume, subPath);
     }
   }
 
-  private void make(Path volume, Path part) throws IOException {
-    var parent = part.getParent();
-    try (var opened = parent == null ? linux.openBelow(volume, Path.of(".")) : openOrMake(volume, parent);
+  private void createDirectory(Path volume, Path subPath) throws IOException {
+    var parent = subPath.getParent();
+    try (var opened = parent == null ? linux.openBelow(volume, Path.of(".")) : openOrCreate(volume, parent);
         var above = OpenDirectory.open(opened.path())) {
       // If the name is taken by a link that leads nowhere, opening it fails afterwards.
-      above.makeDirectory(RawPath.of(part.getFileName()), Permissions.of(volume.toRealPath()));
+      above.makeDirectory(RawPath.of(subPath.getFileName()), Permissions.of(volume.toRealPath()));
     }
   }
 }

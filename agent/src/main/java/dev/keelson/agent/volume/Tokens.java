@@ -19,16 +19,16 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Caches a service account token for each pod and audience, and renews it long before it expires. Thread-safe. */
 final class Tokens {
-  private static final long SECONDS_USUAL = 3600;
+  private static final long DEFAULT_EXPIRATION_SECONDS = 3600;
 
   /** Tokens are renewed after this time at the latest, even if they are valid for longer. */
   private static final Duration AGE_MAX = Duration.ofHours(24);
 
   private final ApiClient client;
   private final InstantSource clock;
-  private final Map<Desired, Token> tokens = new ConcurrentHashMap<>();
+  private final Map<TokenKey, Token> tokens = new ConcurrentHashMap<>();
 
-  private record Desired(String podUid, String audience, long seconds) {}
+  private record TokenKey(String podUid, String audience, long seconds) {}
 
   private record Token(String text, Instant requested, Instant renewal, Instant end) {}
 
@@ -48,16 +48,16 @@ final class Tokens {
   }
 
   private Token current(Pod pod, String audience, OptionalLong seconds) {
-    var desired = new Desired(pod.uid(), audience, seconds.orElse(SECONDS_USUAL));
-    var known = tokens.get(desired);
+    var key = new TokenKey(pod.uid(), audience, seconds.orElse(DEFAULT_EXPIRATION_SECONDS));
+    var known = tokens.get(key);
     var now = clock.instant();
     // After the clock was set back, the token may not be valid yet.
     if (known != null && !now.isBefore(known.requested()) && now.isBefore(known.renewal())) {
       return known;
     }
     try {
-      var fresh = request(pod, desired, now);
-      tokens.put(desired, fresh);
+      var fresh = request(pod, key, now);
+      tokens.put(key, fresh);
       return fresh;
     } catch (Refusal | Unreachable failed) {
       if (known != null && now.isBefore(known.end())) {
@@ -67,13 +67,13 @@ final class Tokens {
     }
   }
 
-  private Token request(Pod pod, Desired desired, Instant now) {
+  private Token request(Pod pod, TokenKey key, Instant now) {
     var request = TokenRequest.create();
-    var spec = request.editSpec().setExpirationSeconds(desired.seconds());
-    if (!desired.audience().isEmpty()) {
-      spec.editAudiences().add(desired.audience());
+    var spec = request.editSpec().setExpirationSeconds(key.seconds());
+    if (!key.audience().isEmpty()) {
+      spec.editAudiences().add(key.audience());
     }
-    spec.editBoundObjectRef().setApiVersion("v1").setKind("Pod").setName(pod.name()).setUid(desired.podUid());
+    spec.editBoundObjectRef().setApiVersion("v1").setKind("Pod").setName(pod.name()).setUid(key.podUid());
     var account = new ObjectKey(
         pod.namespace(), pod.spec().hasServiceAccountName() ? pod.spec().serviceAccountName() : "default");
     var status = client.post(ServiceAccount.TYPE, account, "token", request, TokenRequest.TYPE).status();
@@ -87,6 +87,6 @@ final class Tokens {
   }
 
   void forget(String podUid) {
-    tokens.keySet().removeIf(desired -> desired.podUid().equals(podUid));
+    tokens.keySet().removeIf(key -> key.podUid().equals(podUid));
   }
 }

@@ -9,21 +9,21 @@ final class Unsupported {
   private static final String REMEDY =
       "; use a persistentVolumeClaim of the built-in storage class or of a CSI driver, a hostPath or an emptyDir";
 
-  private static final Set<String> OF_CLOUDS = Set.of("awsElasticBlockStore", "cinder", "gcePersistentDisk",
+  private static final Set<String> CLOUD_TYPES = Set.of("awsElasticBlockStore", "cinder", "gcePersistentDisk",
       "photonPersistentDisk", "portworxVolume", "scaleIO", "storageos", "vsphereVolume");
 
-  private static final Set<String> OF_SERVERS =
+  private static final Set<String> DRIVER_TYPES =
       Set.of("cephfs", "fc", "flexVolume", "flocker", "glusterfs", "iscsi", "quobyte", "rbd");
 
   private Unsupported() {}
 
-  static ConfigFailure kind(View volume) {
+  static ConfigFailure failure(View volume) {
     for (var field : volume.json().properties()) {
       var kind = field.getKey();
-      if (OF_CLOUDS.contains(kind)) {
+      if (CLOUD_TYPES.contains(kind)) {
         return new ConfigFailure(kind + " volumes need a cloud provider and are not supported" + REMEDY);
       }
-      if (OF_SERVERS.contains(kind)) {
+      if (DRIVER_TYPES.contains(kind)) {
         return new ConfigFailure(kind + " volumes need a storage driver and are not supported" + REMEDY);
       }
     }

@@ -23,8 +23,8 @@ final class UsedVolumes {
 
   /** Returns the volumes of one container that were not needed at the pod's start. */
   static List<Volume> addedBy(Pod pod, Container container) {
-    var made = atStart(pod);
-    return usedBy(pod, List.of(container)).stream().filter(volume -> !made.contains(volume)).toList();
+    var initial = atStart(pod);
+    return usedBy(pod, List.of(container)).stream().filter(volume -> !initial.contains(volume)).toList();
   }
 
   /** Whether an init or main container has the volume in {@code volumeMounts}. */

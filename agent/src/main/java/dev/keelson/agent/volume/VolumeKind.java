@@ -12,7 +12,7 @@ interface VolumeKind {
   void prepare(PodDirectory directory, Pod pod, Volume volume) throws ConfigFailure, IOException, InterruptedException;
 
   /** Returns the path of a prepared volume on the node. */
-  Path place(PodDirectory directory, Volume volume) throws IOException;
+  Path volumePath(PodDirectory directory, Volume volume) throws IOException;
 
   /** Whether containers can never write there, whatever they ask for. */
   default boolean isReadOnly(Volume volume) {

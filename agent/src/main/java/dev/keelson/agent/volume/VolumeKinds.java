@@ -12,16 +12,16 @@ final class VolumeKinds {
   private final Map<String, VolumeKind> kinds = new HashMap<>();
 
   VolumeKinds(Projection projection, Mounting mounting, long memoryBytes, InstantSource clock, Nfs nfs,
-      DriverVolume ofDrivers, Claim claim) {
+      DriverVolume driverVolume, ClaimVolume claim) {
     kinds.put(Volume.EMPTY_DIR_FIELD, new EmptyDir(mounting, memoryBytes));
     kinds.put(Volume.HOST_PATH_FIELD, new HostPath());
-    kinds.put(Volume.CONFIG_MAP_FIELD, new WrittenFiles("configmap", projection, mounting, clock));
-    kinds.put(Volume.SECRET_FIELD, new WrittenFiles("secret", projection, mounting, clock));
-    kinds.put(Volume.DOWNWARD_API_FIELD, new WrittenFiles("downward-api", projection, mounting, clock));
-    kinds.put(Volume.PROJECTED_FIELD, new WrittenFiles("projected", projection, mounting, clock));
+    kinds.put(Volume.CONFIG_MAP_FIELD, new ProjectedVolume("configmap", projection, mounting, clock));
+    kinds.put(Volume.SECRET_FIELD, new ProjectedVolume("secret", projection, mounting, clock));
+    kinds.put(Volume.DOWNWARD_API_FIELD, new ProjectedVolume("downward-api", projection, mounting, clock));
+    kinds.put(Volume.PROJECTED_FIELD, new ProjectedVolume("projected", projection, mounting, clock));
     kinds.put(Volume.IMAGE_FIELD, new ImageVolume());
     kinds.put(Volume.NFS_FIELD, nfs);
-    DriverVolume.TYPES.forEach(type -> kinds.put(type, ofDrivers));
+    DriverVolume.TYPES.forEach(type -> kinds.put(type, driverVolume));
     kinds.put(Volume.PERSISTENT_VOLUME_CLAIM_FIELD, claim);
     kinds.put(Volume.EPHEMERAL_FIELD, claim);
   }
@@ -33,6 +33,6 @@ final class VolumeKinds {
         return kind;
       }
     }
-    throw Unsupported.kind(volume);
+    throw Unsupported.failure(volume);
   }
 }

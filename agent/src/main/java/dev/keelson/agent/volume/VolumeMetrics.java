@@ -1,8 +1,8 @@
 package dev.keelson.agent.volume;
 
 import dev.keelson.agent.csi.mount.VolumeStats;
+import dev.keelson.agent.linux.FileSystemSize;
 import dev.keelson.agent.linux.Footprint;
-import dev.keelson.agent.linux.Space;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.serving.metrics.Family;
@@ -45,17 +45,17 @@ public final class VolumeMetrics {
     var totals = new HashMap<Map<String, String>, Double>();
     var claims = new HashMap<Map<String, String>, Path>();
     for (var pod : pods) {
-      boolean ended = PodPhases.isEnded(pod);
+      boolean ended = PodPhases.isTerminal(pod);
       for (var volume : UsedVolumes.all(pod)) {
         var name = volume.name();
-        var ofDriver = volumes.csi().driver(pod.uid(), name).map(StorageOperations::ofDriver);
-        ofDriver.or(() -> volumes.plugin(pod, volume)).ifPresent(plugin -> {
-          var place = ofDriver.isPresent() ? Optional.<Path>empty() : volumes.prepared(pod, volume);
-          boolean present = place.isPresent() || volumes.csi().isMounted(pod.uid(), name);
+        var csiPlugin = volumes.csi().driver(pod.uid(), name).map(StorageOperations::csiPlugin);
+        csiPlugin.or(() -> volumes.plugin(pod, volume)).ifPresent(plugin -> {
+          var path = csiPlugin.isPresent() ? Optional.<Path>empty() : volumes.prepared(pod, volume);
+          boolean present = path.isPresent() || volumes.csi().isMounted(pod.uid(), name);
           totals.merge(state(plugin, "desired_state_of_world"), ended ? 0.0 : 1.0, Double::sum);
           totals.merge(state(plugin, "actual_state_of_world"), present ? 1.0 : 0.0, Double::sum);
-          place.filter(_ -> plugin.equals(StorageOperations.CLAIMS) && !UsedVolumes.isDevice(pod, volume))
-              .ifPresent(data -> claims.put(labels(pod, Claim.name(pod, volume)), data));
+          path.filter(_ -> plugin.equals(StorageOperations.CLAIMS) && !UsedVolumes.isDevice(pod, volume))
+              .ifPresent(data -> claims.put(labels(pod, ClaimVolume.name(pod, volume)), data));
         });
       }
     }
@@ -89,7 +89,7 @@ public final class VolumeMetrics {
   private List<Family> statistics(
       Map<Map<String, String>, Path> claims, Map<Map<String, String>, VolumeStats> reported) {
     var counted = usage.of(Set.copyOf(claims.values()));
-    var spaces = new HashMap<Map<String, String>, Space>();
+    var spaces = new HashMap<Map<String, String>, FileSystemSize>();
     var footprints = new HashMap<Map<String, String>, Footprint>();
     claims.forEach((labels, data) -> {
       Optional.ofNullable(counted.get(data)).ifPresent(footprint -> footprints.put(labels, footprint));
@@ -102,15 +102,15 @@ public final class VolumeMetrics {
     reported.forEach((labels, stats) -> {
       var bytes = stats.bytes().orElse(VolumeStats.Amounts.UNKNOWN);
       var inodes = stats.inodes().orElse(VolumeStats.Amounts.UNKNOWN);
-      spaces.put(labels, new Space(bytes.total(), bytes.available(), inodes.total(), inodes.available()));
+      spaces.put(labels, new FileSystemSize(bytes.total(), bytes.available(), inodes.total(), inodes.available()));
       footprints.put(labels, new Footprint(bytes.used(), inodes.used()));
     });
     return List.of(
-        gauge("capacity_bytes", "Size of the claim's file system.", spaces, Space::bytes),
-        gauge("available_bytes", "Free space of the claim's file system.", spaces, Space::bytesFree),
+        gauge("capacity_bytes", "Size of the claim's file system.", spaces, FileSystemSize::bytes),
+        gauge("available_bytes", "Free space of the claim's file system.", spaces, FileSystemSize::bytesFree),
         gauge("used_bytes", "Space that the claim's files use.", footprints, Footprint::bytes),
-        gauge("inodes", "Inodes of the claim's file system.", spaces, Space::files),
-        gauge("inodes_free", "Free inodes of the claim's file system.", spaces, Space::filesFree),
+        gauge("inodes", "Inodes of the claim's file system.", spaces, FileSystemSize::files),
+        gauge("inodes_free", "Free inodes of the claim's file system.", spaces, FileSystemSize::filesFree),
         gauge("inodes_used", "Inodes that the claim's files use.", footprints, Footprint::files));
   }
 

@@ -19,24 +19,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the files of volumes up to date, under their pod's lock. {@link Updates} decides when. Thread-safe.
+ * Brings the files of volumes up to date, under their pod's lock. {@link RefreshScheduler} decides when. Thread-safe.
  *
  * @param roundKinds creates the kinds for one pass over all pods, which share what they read from the API
  */
-record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, VolumeKinds kinds,
+record VolumeRefresh(Path pods, KeyedLocks<String> busy, RefreshScheduler updates, VolumeKinds kinds,
     Supplier<VolumeKinds> roundKinds, Nfs nfs, VolumeRemoval removal, Reporting reporting) {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeRefresh.class);
 
   /**
    * Updates all pods but those whose lock is held, which may last long if the pod has many files.
    *
-   * @param turn how long to wait for each pod, whose update then continues in the background
+   * @param waitPerPod how long to wait for each pod, whose update then continues in the background
    */
-  void updateAll(Duration turn) throws InterruptedException {
+  void updateAll(Duration waitPerPod) throws InterruptedException {
     var shared = roundKinds.get();
     for (var pod : updates.pods()) {
       if (busy.tryLock(pod.uid())) {
-        var _ = Threads.start("volume update", () -> updateAndUnlock(pod, shared)).join(turn);
+        var _ = Threads.start("volume update", () -> updateAndUnlock(pod, shared)).join(waitPerPod);
       }
     }
   }
@@ -48,7 +48,7 @@ record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, Volume
     try {
       busy.lock(pod.uid());
       updateAndUnlock(pod, kinds);
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
@@ -56,7 +56,7 @@ record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, Volume
   private void updateAndUnlock(Pod pod, VolumeKinds reading) {
     try {
       if (Files.isDirectory(PodDirectory.of(pods, pod).directory()) && !removal.isPending(pod.uid())) {
-        all(PodDirectory.of(pods, pod), pod, reading);
+        refreshVolumes(PodDirectory.of(pods, pod), pod, reading);
       } else { // the pod is gone, or its directory does not exist yet
         updates.forget(pod.uid());
       }
@@ -66,16 +66,16 @@ record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, Volume
   }
 
   /** Leaves a volume unchanged after any failure, so that the pod's other volumes are still updated. */
-  private void all(PodDirectory directory, Pod pod, VolumeKinds reading) {
+  private void refreshVolumes(PodDirectory directory, Pod pod, VolumeKinds reading) {
     for (var volume : UsedVolumes.all(pod)) {
       try {
         reading.of(volume).refresh(directory, pod, volume);
-      } catch (Unreachable away) {
-        LOG.atDebug().addKeyValue("pod", pod.uid()).log("A volume was not updated: {}", away.getMessage());
+      } catch (Unreachable unreachable) {
+        LOG.atDebug().addKeyValue("pod", pod.uid()).log("A volume was not updated: {}", unreachable.getMessage());
       } catch (ConfigFailure | IOException | RuntimeException failed) {
         var failure = VolumeFailure.of(volume.name(), failed);
         reporting.record(pod, EventType.WARNING, failure.reason(), failure.text());
-      } catch (InterruptedException ending) {
+      } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
       }
     }
@@ -88,7 +88,7 @@ record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, Volume
       busy.lock(pod.uid());
       try {
         if (!removal.isPending(pod.uid())) {
-          tokens(PodDirectory.of(pods, pod), pod);
+          refreshTokens(PodDirectory.of(pods, pod), pod);
         }
       } catch (ConfigFailure | IOException | RuntimeException failed) {
         failures.add("pod " + pod.name() + " keeps its token: " + failed.getMessage());
@@ -102,14 +102,14 @@ record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, Volume
   }
 
   /** Refreshes only the volumes with service account tokens. Throws if one keeps its old token. */
-  private void tokens(PodDirectory directory, Pod pod) throws ConfigFailure, IOException, InterruptedException {
-    if (PodPhases.isEnded(pod)) {
+  private void refreshTokens(PodDirectory directory, Pod pod) throws ConfigFailure, IOException, InterruptedException {
+    if (PodPhases.isTerminal(pod)) {
       return;
     }
     try {
       for (var volume : UsedVolumes.all(pod)) {
         if (volume.projected().sources().stream().anyMatch(VolumeProjection::hasServiceAccountToken)
-            && Files.isDirectory(kinds.of(volume).place(directory, volume))) {
+            && Files.isDirectory(kinds.of(volume).volumePath(directory, volume))) {
           kinds.of(volume).refresh(directory, pod, volume);
         }
       }

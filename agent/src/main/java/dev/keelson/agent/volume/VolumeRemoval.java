@@ -16,46 +16,46 @@ final class VolumeRemoval {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeRemoval.class);
 
   private final Path pods;
-  private final KeyedLocks<String> busy;
-  private final SubPaths parts;
+  private final KeyedLocks<String> podLocks;
+  private final SubPaths subPaths;
   private final Mounting mounting;
   private final CsiVolumes csi;
-  private final Set<String> leftBehind = ConcurrentHashMap.newKeySet();
+  private final Set<String> pendingUids = ConcurrentHashMap.newKeySet();
 
-  /** @param busy has a lock for each pod's uid */
-  VolumeRemoval(Path pods, KeyedLocks<String> busy, SubPaths parts, Mounting mounting, CsiVolumes csi) {
+  /** @param podLocks has a lock for each pod's uid */
+  VolumeRemoval(Path pods, KeyedLocks<String> podLocks, SubPaths subPaths, Mounting mounting, CsiVolumes csi) {
     this.pods = pods;
-    this.busy = busy;
-    this.parts = parts;
+    this.podLocks = podLocks;
+    this.subPaths = subPaths;
     this.mounting = mounting;
     this.csi = csi;
   }
 
   boolean isPending(String podUid) {
-    return leftBehind.contains(podUid);
+    return pendingUids.contains(podUid);
   }
 
   /** The caller holds the pod's lock. */
   void cancel(String podUid) {
-    leftBehind.remove(podUid);
+    pendingUids.remove(podUid);
   }
 
   /** The caller holds the pod's lock. */
   void delete(String podUid) {
     try {
       var directory = new PodDirectory(pods.resolve(podUid));
-      parts.remove(directory); // first, because a subPath keeps a driver's file system in use
+      subPaths.remove(directory); // first, because a subPath keeps a driver's file system in use
       if (csi.release(podUid)) {
         if (!Files.notExists(directory.directory())) { // each pod is removed twice: when it ends, and when it is gone
           mounting.delete(directory.directory());
         }
-        leftBehind.remove(podUid);
+        pendingUids.remove(podUid);
       } else {
-        leftBehind.add(podUid);
-        Removal.tree(directory.driverLinks());
+        pendingUids.add(podUid);
+        Removal.deleteTree(directory.driverLinks());
       }
     } catch (IOException | RuntimeException failed) {
-      if (leftBehind.add(podUid)) {
+      if (pendingUids.add(podUid)) {
         LOG.atWarn().addKeyValue("pod", podUid).log("Failed to remove the pod's volumes; will retry: {}",
             failed.toString());
       }
@@ -64,8 +64,8 @@ final class VolumeRemoval {
 
   /** Skips pods that are busy. */
   void retryAll() {
-    for (var uid : leftBehind) {
-      if (busy.tryLock(uid)) {
+    for (var uid : pendingUids) {
+      if (podLocks.tryLock(uid)) {
         retryAndUnlock(uid);
       }
     }
@@ -74,9 +74,9 @@ final class VolumeRemoval {
   /** Waits for the pod's lock. */
   void retry(String podUid) {
     try {
-      busy.lock(podUid);
+      podLocks.lock(podUid);
       retryAndUnlock(podUid);
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
@@ -87,7 +87,7 @@ final class VolumeRemoval {
         delete(podUid);
       }
     } finally {
-      busy.unlock(podUid);
+      podLocks.unlock(podUid);
     }
   }
 }

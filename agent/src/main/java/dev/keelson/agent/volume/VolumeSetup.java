@@ -31,7 +31,7 @@ record VolumeSetup(Path pods, VolumeKinds kinds, SubPaths parts, CsiVolumes csi,
     } finally {
       if (csi.driver(pod.uid(), volume.name()).isEmpty()) { // a CSI volume's worker counts its own attempts
         var duration = Duration.between(began, clock.instant());
-        statistics.operations().mounted(statistics.plugin(pod, volume), succeeded, duration);
+        statistics.operations().recordMount(statistics.plugin(pod, volume), succeeded, duration);
       }
     }
   }
@@ -69,7 +69,7 @@ record VolumeSetup(Path pods, VolumeKinds kinds, SubPaths parts, CsiVolumes csi,
         var volume = volume(pod, use.name());
         var kind = kinds.of(volume);
         devices.add(new BlockDevice(use.devicePath(),
-            kind.place(PodDirectory.of(pods, pod), volume).toString(), kind.isReadOnly(volume)));
+            kind.volumePath(PodDirectory.of(pods, pod), volume).toString(), kind.isReadOnly(volume)));
       });
     }
     return devices;

@@ -2,8 +2,8 @@ package dev.keelson.agent.volume;
 
 import dev.keelson.agent.csi.mount.CsiVolumes;
 import dev.keelson.agent.csi.mount.VolumeStats;
+import dev.keelson.agent.linux.FileSystemSize;
 import dev.keelson.agent.linux.Linux;
-import dev.keelson.agent.linux.Space;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -24,7 +24,7 @@ record VolumeStatistics(Path pods, VolumeKinds kinds, CsiVolumes csi, Nfs nfs, N
     Linux linux, StorageOperations operations) {
   /** Returns kubelet's plugin name for the type of a volume that has no driver. */
   Optional<String> plugin(Pod pod, Volume volume) {
-    return nfs.has(PodDirectory.of(pods, pod), volume) ? Optional.of(StorageOperations.NFS)
+    return nfs.isNfs(PodDirectory.of(pods, pod), volume) ? Optional.of(StorageOperations.NFS)
         : StorageOperations.plugin(volume);
   }
 
@@ -32,10 +32,10 @@ record VolumeStatistics(Path pods, VolumeKinds kinds, CsiVolumes csi, Nfs nfs, N
   Optional<Path> prepared(Pod pod, Volume volume) {
     try {
       var directory = PodDirectory.of(pods, pod);
-      var place = kinds.of(volume).place(directory, volume);
-      boolean present = nfs.has(directory, volume) ? new Mounting(linux).isMounted(place)
-          : Files.isDirectory(directory.directory()) && Files.exists(place);
-      return present ? Optional.of(place) : Optional.empty();
+      var location = kinds.of(volume).volumePath(directory, volume);
+      boolean present = nfs.isNfs(directory, volume) ? new Mounting(linux).isMounted(location)
+          : Files.isDirectory(directory.directory()) && Files.exists(location);
+      return present ? Optional.of(location) : Optional.empty();
     } catch (ConfigFailure | IOException | RuntimeException absent) {
       return Optional.empty();
     }
@@ -56,7 +56,7 @@ record VolumeStatistics(Path pods, VolumeKinds kinds, CsiVolumes csi, Nfs nfs, N
     return measured;
   }
 
-  Space space(Path path) throws IOException {
+  FileSystemSize space(Path path) throws IOException {
     return linux.space(path);
   }
 }

@@ -13,7 +13,7 @@ import dev.keelson.agent.pod.environment.EnvFile;
 import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.files.Permissions;
-import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.agent.volume.home.VolumeHomes;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.event.EventRecorder;
@@ -43,7 +43,7 @@ public final class Volumes implements AutoCloseable {
   private static final Duration ADDED_DRIVER_WAIT = Duration.ofSeconds(10);
 
   /** Pods are updated one after another, because an update holds the files of a volume in the heap. */
-  private static final Duration UPDATE_TURN = Duration.ofSeconds(1);
+  private static final Duration UPDATE_WAIT_PER_POD = Duration.ofSeconds(1);
 
   private final Path pods;
   private final Tokens tokens;
@@ -51,48 +51,49 @@ public final class Volumes implements AutoCloseable {
   private final VolumeStatistics statistics;
   private final VolumeRefresh refresh;
   private final VolumeRemoval removal;
-  private final KeyedLocks<String> busy = new KeyedLocks<>();
-  private final Updates updates = new Updates(this::update, () -> updateAll(UPDATE_TURN), Workers.SYSTEM);
+  private final KeyedLocks<String> podLocks = new KeyedLocks<>();
+  private final RefreshScheduler updates = new RefreshScheduler(this::update, () -> updateAll(UPDATE_WAIT_PER_POD),
+      Workers.SYSTEM);
   private final Reporting reporting = new Reporting();
   private final Linux linux;
-  private final SubPaths parts;
+  private final SubPaths subPaths;
   private final CsiVolumes csi;
   private final Nfs nfs;
-  private final Homes homes;
+  private final VolumeHomes homes;
 
   /** The uids of the pods that had a directory when the agent started. */
-  private final List<String> found;
+  private final List<String> uidsAtStart;
   /** Whether the last {@link #checkNode} has failed. */
   private volatile boolean failing;
 
   Volumes(Path podsDirectory, ApiClient client, String nodeName, long memoryBytes, InstantSource clock, Linux linux,
       PluginDirectories plugins) throws IOException {
     this.pods = podsDirectory.toRealPath(); // the kernel names mounts by their real paths
-    this.homes = new Homes(podsDirectory.resolveSibling("volumes"), pods, linux);
+    this.homes = new VolumeHomes(podsDirectory.resolveSibling("volumes"), pods, linux);
     try (var directories = Files.list(pods)) {
-      this.found = directories.map(directory -> directory.getFileName().toString()).toList();
+      this.uidsAtStart = directories.map(directory -> directory.getFileName().toString()).toList();
     }
     this.linux = linux;
     var mounting = new Mounting(linux);
-    this.parts = new SubPaths(linux);
+    this.subPaths = new SubPaths(linux);
     this.nfs = new Nfs(mounting);
     var operations = new StorageOperations();
     this.tokens = new Tokens(client, clock);
     var objects = new ReferencedObjects(client);
     this.csi = new CsiVolumes(pods, plugins, client, objects, nodeName,
         new DriverHost(tokens, reporting, operations, this::released), clock);
-    var ofDrivers = new DriverVolume(csi);
-    var claim = new Claim(objects, nodeName, new ClaimGroups(pods, reporting), ofDrivers, nfs, homes);
+    var driverVolume = new DriverVolume(csi);
+    var claim = new ClaimVolume(objects, nodeName, new ClaimGroups(pods, reporting), driverVolume, nfs, homes);
     Function<ReferencedObjects, VolumeKinds> kindsReading = reader -> new VolumeKinds(
         new Projection(reader, tokens, new NodeResources(reader, nodeName)), mounting, memoryBytes, clock, nfs,
-        ofDrivers, claim);
+        driverVolume, claim);
     var kinds = kindsReading.apply(objects);
     this.statistics =
         new VolumeStatistics(pods, kinds, csi, nfs, new NfsStatistics(pods, nfs, linux, clock), linux, operations);
-    this.setup = new VolumeSetup(pods, kinds, parts, csi, statistics, clock);
-    this.removal = new VolumeRemoval(pods, busy, parts, mounting, csi);
+    this.setup = new VolumeSetup(pods, kinds, subPaths, csi, statistics, clock);
+    this.removal = new VolumeRemoval(pods, podLocks, subPaths, mounting, csi);
     this.refresh = new VolumeRefresh(
-        pods, busy, updates, kinds, () -> kindsReading.apply(objects.round()), nfs, removal, reporting);
+        pods, podLocks, updates, kinds, () -> kindsReading.apply(objects.round()), nfs, removal, reporting);
   }
 
   /** Called when the drivers have unpublished all volumes of the pod. */
@@ -102,10 +103,10 @@ public final class Volumes implements AutoCloseable {
 
   /** Sets the receivers for problems of running pods, and for problems that affect all pods. */
   public void reportTo(EventRecorder events, PartHealth health) {
-    reporting.to(events, health);
+    reporting.setTargets(events, health);
   }
 
-  public Homes homes() {
+  public VolumeHomes homes() {
     return homes;
   }
 
@@ -115,12 +116,12 @@ public final class Volumes implements AutoCloseable {
   }
 
   /** Runs the periodic round; see {@link VolumeRefresh#updateAll}. */
-  void updateAll(Duration turn) {
+  void updateAll(Duration waitPerPod) {
     checkNode(true);
     try {
-      refresh.updateAll(turn);
+      refresh.updateAll(waitPerPod);
       removal.retryAll();
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
@@ -130,7 +131,7 @@ public final class Volumes implements AutoCloseable {
     try {
       pods.getFileSystem().provider().checkAccess(pods, AccessMode.WRITE);
       if (readsMounts || failing) {
-        parts.detachOverlong(pods);
+        subPaths.detachOverlong(pods);
       }
       failing = false;
       reporting.health().working();
@@ -158,24 +159,24 @@ public final class Volumes implements AutoCloseable {
 
   /** Sets up the missing volumes of a pod's init and main containers. May be retried after a failure. */
   public void prepare(Pod pod) throws VolumeFailure, InterruptedException {
-    checkNode(parts.mayExist());
-    busy.lock(pod.uid());
+    checkNode(subPaths.mayExist());
+    podLocks.lock(pod.uid());
     try {
       removal.cancel(pod.uid()); // a static pod returns with the same uid
-      updates.making(pod.uid(), pod);
+      updates.track(pod.uid(), pod);
       for (var volume : UsedVolumes.atStart(pod)) {
         setup.prepare(pod, volume);
       }
     } finally {
-      busy.unlock(pod.uid());
+      podLocks.unlock(pod.uid());
     }
     setup.awaitDrivers(pod, UsedVolumes.atStart(pod), DRIVER_WAIT); // without the lock, which token renewal needs
   }
 
   /** Ends {@link #prepare}'s wait for drivers and servers; the pod must be removed afterwards. Does not block. */
-  public void abandon(String podUid) {
+  public void cancelWait(String podUid) {
     csi.abandon(podUid);
-    nfs.abandon(new PodDirectory(pods.resolve(podUid)));
+    nfs.cancelMounts(new PodDirectory(pods.resolve(podUid)));
   }
 
   /** Returns the CSI and NFS volumes whose usage is known, by pod uid. Waits two seconds at most. */
@@ -190,8 +191,8 @@ public final class Volumes implements AutoCloseable {
   /** Sets up volumes that only ephemeral containers use, and returns the mounts. The variables expand subPathExpr. */
   public List<MountPoint> mounts(Pod pod, Container container, Map<String, String> environment)
       throws VolumeFailure, InterruptedException {
-    checkNode(parts.mayExist());
-    busy.lock(pod.uid());
+    checkNode(subPaths.mayExist());
+    podLocks.lock(pod.uid());
     try {
       var added = UsedVolumes.addedBy(pod, container);
       for (var volume : added) {
@@ -200,7 +201,7 @@ public final class Volumes implements AutoCloseable {
       setup.awaitDrivers(pod, added, ADDED_DRIVER_WAIT);
       return setup.mounts(pod, container, environment);
     } finally {
-      busy.unlock(pod.uid());
+      podLocks.unlock(pod.uid());
     }
   }
 
@@ -216,7 +217,7 @@ public final class Volumes implements AutoCloseable {
 
   /** Keeps the files of a changed or adopted pod up to date from now on. */
   public void refresh(Pod pod) {
-    updates.changed(pod.uid(), pod);
+    updates.podChanged(pod.uid(), pod);
   }
 
   /** Renews all service account tokens after a key rotation. Tries every pod, then throws if one has failed. */
@@ -244,8 +245,8 @@ public final class Volumes implements AutoCloseable {
   /** Unmounts and deletes everything that is the pod's own. If that fails, it is retried every minute. */
   public void remove(String podUid) {
     try {
-      busy.lock(podUid);
-    } catch (InterruptedException ending) {
+      podLocks.lock(podUid);
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt(); // the next agent removes it
       return;
     }
@@ -254,7 +255,7 @@ public final class Volumes implements AutoCloseable {
       tokens.forget(podUid);
       removal.delete(podUid);
     } finally {
-      busy.unlock(podUid);
+      podLocks.unlock(podUid);
     }
   }
 
@@ -267,13 +268,13 @@ public final class Volumes implements AutoCloseable {
   }
 
   /** Returns the eviction message if one of the pod's {@code emptyDir}s exceeds its limit. */
-  public Optional<String> excess(Pod pod) throws IOException {
-    return Usage.excess(PodDirectory.of(pods, pod), pod);
+  public Optional<String> sizeLimitViolation(Pod pod) throws IOException {
+    return EmptyDirLimits.violation(PodDirectory.of(pods, pod), pod);
   }
 
   /** Removes the volumes of pods that were deleted while no agent ran. {@code uids} lists all remaining pods. */
   public void removeOthers(Collection<String> uids) {
-    found.stream().filter(uid -> !uids.contains(uid)).forEach(this::remove);
+    uidsAtStart.stream().filter(uid -> !uids.contains(uid)).forEach(this::remove);
     csi.allPodsKnown();
   }
 

@@ -56,11 +56,11 @@ final class AdmissionChecksTest {
   void a_pod_for_another_operating_system_is_rejected() {
     var pod = Pods.of("p", "{}");
     pod.tree().withObject("/spec/os").put("name", "linux");
-    assertEquals(Optional.empty(), OperatingSystem.refusal(pod));
+    assertEquals(Optional.empty(), PodOsCheck.refusal(pod));
     pod.tree().withObject("/spec/os").put("name", "windows");
-    assertEquals(Optional.of("PodOSNotSupported"), OperatingSystem.refusal(pod).map(Refusal::reason));
+    assertEquals(Optional.of("PodOSNotSupported"), PodOsCheck.refusal(pod).map(Refusal::reason));
     pod.tree().withObject("/metadata/labels").put("kubernetes.io/os", "windows");
-    assertEquals(Optional.of("PodOSSelectorNodeLabelDoesNotMatch"), OperatingSystem.refusal(pod).map(Refusal::reason));
+    assertEquals(Optional.of("PodOSSelectorNodeLabelDoesNotMatch"), PodOsCheck.refusal(pod).map(Refusal::reason));
   }
 
   @Test

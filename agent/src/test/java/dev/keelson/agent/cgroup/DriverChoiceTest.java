@@ -44,7 +44,7 @@ final class DriverChoiceTest {
   }
 
   private CgroupDriver automatic(String ociRuntime) throws IOException {
-    return DriverChoice.read(root, Optional.empty()).forOwnRuntime(ociRuntime);
+    return DriverChoice.read(root, Optional.empty()).forManagedRuntime(ociRuntime);
   }
 
   private static void assertRefused(String words, Executable choice) {
@@ -57,9 +57,10 @@ final class DriverChoiceTest {
     assertEquals(SYSTEMD, automatic("runc"));
     write("proc/1/comm", "tini");
     assertEquals(CGROUPFS, automatic("runc"));
-    assertRefused("systemd is not the init", () -> DriverChoice.read(root, Optional.of(SYSTEMD)).forOwnRuntime("runc"));
+    assertRefused("systemd is not the init", () -> DriverChoice.read(root, Optional.of(SYSTEMD))
+        .forManagedRuntime("runc"));
     assertRefused("configure it for cgroupfs",
-        () -> DriverChoice.read(root, Optional.empty()).forOtherRuntime(Optional.of(SYSTEMD)));
+        () -> DriverChoice.read(root, Optional.empty()).forExternalRuntime(Optional.of(SYSTEMD)));
   }
 
   @Test
@@ -72,15 +73,15 @@ final class DriverChoiceTest {
 
   @Test
   void a_changed_flag_waits_for_running_containers_too() throws IOException {
-    assertEquals(CGROUPFS, DriverChoice.read(root, Optional.of(CGROUPFS)).forOwnRuntime("runc"));
+    assertEquals(CGROUPFS, DriverChoice.read(root, Optional.of(CGROUPFS)).forManagedRuntime("runc"));
     write("memory/kubepods.slice/kubepods-pod1.slice/cri-containerd-aa.scope/cgroup.procs", "17");
-    assertEquals(SYSTEMD, DriverChoice.read(root, Optional.of(CGROUPFS)).forOwnRuntime("runc"));
+    assertEquals(SYSTEMD, DriverChoice.read(root, Optional.of(CGROUPFS)).forManagedRuntime("runc"));
   }
 
   @Test
   void crun_needs_a_system_bus() throws IOException {
     assertEquals(CGROUPFS, automatic("/usr/bin/crun"));
-    assertRefused("package dbus", () -> DriverChoice.read(root, Optional.of(SYSTEMD)).forOwnRuntime("crun"));
+    assertRefused("package dbus", () -> DriverChoice.read(root, Optional.of(SYSTEMD)).forManagedRuntime("crun"));
     write("run/dbus/system_bus_socket", "");
     assertEquals(SYSTEMD, automatic("/usr/bin/crun"));
   }
@@ -96,12 +97,12 @@ final class DriverChoiceTest {
   void another_runtime_decides_before_the_flag(
       @Nullable CgroupDriver flag, @Nullable CgroupDriver runtime, CgroupDriver expected) throws IOException {
     assertEquals(expected, new DriverChoice(Optional.ofNullable(flag), Set.of(), true, true)
-        .forOtherRuntime(Optional.ofNullable(runtime)));
+        .forExternalRuntime(Optional.ofNullable(runtime)));
   }
 
   @Test
   void a_flag_that_contradicts_the_runtime_is_refused() {
     assertRefused("--cgroup-driver=cgroupfs: the container runtime uses the cgroup driver systemd",
-        () -> new DriverChoice(Optional.of(CGROUPFS), Set.of(), true, true).forOtherRuntime(Optional.of(SYSTEMD)));
+        () -> new DriverChoice(Optional.of(CGROUPFS), Set.of(), true, true).forExternalRuntime(Optional.of(SYSTEMD)));
   }
 }

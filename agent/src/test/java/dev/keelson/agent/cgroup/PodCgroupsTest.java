@@ -36,7 +36,8 @@ final class PodCgroupsTest {
   }
 
   private PodCgroups split(long podPidsMax) throws IOException {
-    return PodCgroups.open(new SplitTree(Map.of("cpu", directory.resolve("cpu"), "memory", directory.resolve("memory"),
+    return PodCgroups.open(new CgroupV1Tree(Map.of("cpu", directory.resolve("cpu"), "memory",
+        directory.resolve("memory"),
         "pids", directory.resolve("pids"), "cpuset", directory.resolve("cpuset"))), ALLOCATABLE, FREE, podPidsMax);
   }
 
@@ -98,7 +99,7 @@ final class PodCgroupsTest {
     Files.writeString(root.resolve("cgroup.controllers"), "cpu memory pids\n");
     Files.writeString(root.resolve("cgroup.type"), "domain\n");
     Files.writeString(root.resolve("cgroup.procs"), "17\n");
-    var groups = PodCgroups.open(new UnifiedTree(root), ALLOCATABLE, FREE, 50);
+    var groups = PodCgroups.open(new CgroupV2Tree(root), ALLOCATABLE, FREE, 50);
 
     assertEquals("/kubepods/podg",
         groups.prepare(Pods.defaulted("g", "{'limits': {'cpu': '500m', 'memory': '64Mi'}}")));

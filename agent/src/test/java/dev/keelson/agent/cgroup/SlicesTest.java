@@ -45,7 +45,7 @@ final class SlicesTest {
     calls.add(String.join(" ", arguments));
     switch (arguments.getFirst()) {
       case "start" -> Files.createDirectories(group(arguments.get(1)));
-      case "stop" -> Removal.tree(group(arguments.get(1)));
+      case "stop" -> Removal.deleteTree(group(arguments.get(1)));
       case "set-property" -> Files.createDirectories(run.resolve("system.control/" + arguments.get(2) + ".d"));
       default -> assertEquals(List.of("--version"), arguments);
     }
@@ -66,7 +66,7 @@ final class SlicesTest {
   }
 
   private PodCgroups open() throws IOException {
-    return open(new UnifiedTree(root));
+    return open(new CgroupV2Tree(root));
   }
 
   private void write(String file, String text) throws IOException {
@@ -101,7 +101,7 @@ final class SlicesTest {
 
   @Test
   void version_1_gets_shares_and_no_oom_policy() throws IOException {
-    open(new SplitTree(Map.of("cpu", root, "memory", root, "pids", root))).prepare(POD);
+    open(new CgroupV1Tree(Map.of("cpu", root, "memory", root, "pids", root))).prepare(POD);
     assertTrue(calls.stream().anyMatch(call -> call.endsWith("CPUShares=102 CPUAccounting=yes CPUQuota=13%")),
         calls.toString());
     assertFalse(scopeSettings().contains("OOMPolicy"));
@@ -131,7 +131,7 @@ final class SlicesTest {
         groups.containerGroups(POD));
     assertEquals(List.of(4_096L, 0L),
         groups.containerUsages(POD).values().stream().map(usage -> usage.memory().usageBytes()).toList());
-    assertEquals(Optional.of(17L), groups.process(POD));
+    assertEquals(Optional.of(17L), groups.anyPid(POD));
   }
 
   @Test
@@ -144,7 +144,7 @@ final class SlicesTest {
     write(PATH + "/memory.events", "oom_kill 5");
     write(PATH + "/cri-containerd-cc.scope/memory.events", "oom_kill 3");
     assertFalse(groups.wasOomKilled(POD, "c0", "bb"), "the kills were in another container");
-    Removal.tree(root.resolve(PATH + "/cri-containerd-cc.scope"));
+    Removal.deleteTree(root.resolve(PATH + "/cri-containerd-cc.scope"));
     assertTrue(groups.wasOomKilled(POD, "c1", "cc"));
     assertTrue(groups.wasOomKilled(POD, "c1", "cc"), "a second look gives the same result");
     assertFalse(groups.wasOomKilled(POD, "c1", "dd"));

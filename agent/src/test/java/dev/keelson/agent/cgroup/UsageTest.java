@@ -40,10 +40,10 @@ final class UsageTest {
     write("blkio/g/blkio.throttle.io_service_bytes_recursive", "254:0 Read 4096", "254:0 Write 1", "254:16 Read 4",
         "Total 4101");
     write("blkio/g/blkio.throttle.io_serviced_recursive", "254:0 Read 2", "254:0 Write 1", "Total 3");
-    var tree = new SplitTree(Map.of("cpu", directory.resolve("cpu"), "cpuacct", directory.resolve("cpuacct"),
+    var tree = new CgroupV1Tree(Map.of("cpu", directory.resolve("cpu"), "cpuacct", directory.resolve("cpuacct"),
         "memory", directory.resolve("memory"), "pids", directory.resolve("pids"), "blkio", directory.resolve("blkio")));
     assertEquals(Optional.of(EXPECTED), tree.usage("g"));
-    assertEquals(new Transfers(4_100, 1, 2, 1), tree.transfers("g"));
+    assertEquals(new IoStats(4_100, 1, 2, 1), tree.ioStats("g"));
     assertEquals(Optional.empty(), tree.usage("missing"));
 
     write("memory/g/memory.limit_in_bytes", "9223372036854759424");
@@ -53,16 +53,17 @@ final class UsageTest {
   @Test
   void the_root_group_of_version_2_has_only_memory_stat() throws IOException {
     write("memory.stat", "anon 200", "file 800", "inactive_file 300");
-    assertEquals(700, new UnifiedTree(directory).usage("").orElseThrow().memory().workingSetBytes());
+    assertEquals(700, new CgroupV2Tree(directory).usage("").orElseThrow().memory().workingSetBytes());
   }
 
   @Test
   void stalls_are_read_where_the_kernel_measures_them() throws IOException {
     write("cpu.pressure", "some avg10=1.50 avg60=0.25 avg300=0.00 total=77");
     write("io.pressure", "some avg10=0.00 avg60=0.00 avg300=0.00 total=0", "full avg10=1 avg60=2 avg300=3 total=4");
-    assertEquals(Map.of("cpu", new Stalls(new Stalls.Share(1.5, 0.25, 0, 77), Stalls.Share.NONE),
-        "io", new Stalls(Stalls.Share.NONE, new Stalls.Share(1, 2, 3, 4))),
-        new UnifiedTree(directory).usage("").orElseThrow().stalls());
+    assertEquals(Map.of("cpu",
+        new PressureStalls(new PressureStalls.Share(1.5, 0.25, 0, 77), PressureStalls.Share.NONE),
+        "io", new PressureStalls(PressureStalls.Share.NONE, new PressureStalls.Share(1, 2, 3, 4))),
+        new CgroupV2Tree(directory).usage("").orElseThrow().stalls());
   }
 
   @Test
@@ -75,9 +76,9 @@ final class UsageTest {
     write("g/memory.events", "oom 1", "oom_kill 1");
     write("g/pids.current", "4");
     write("g/io.stat", "254:0 rbytes=4096 wbytes=1 rios=2 wios=1 dbytes=0 dios=0", "254:16 rbytes=4 wbytes=0");
-    var tree = new UnifiedTree(directory);
+    var tree = new CgroupV2Tree(directory);
     assertEquals(Optional.of(EXPECTED), tree.usage("g"));
-    assertEquals(new Transfers(4_100, 1, 2, 1), tree.transfers("g"));
+    assertEquals(new IoStats(4_100, 1, 2, 1), tree.ioStats("g"));
     assertEquals(Optional.empty(), tree.usage("missing"));
   }
 }

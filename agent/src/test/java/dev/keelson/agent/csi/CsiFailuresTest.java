@@ -53,7 +53,7 @@ final class CsiFailuresTest {
   }
 
   private void abandon(Future<Void> preparation) {
-    node.volumes.abandon("u1");
+    node.volumes.cancelWait("u1");
     assertThrows(ExecutionException.class, preparation::get);
   }
 

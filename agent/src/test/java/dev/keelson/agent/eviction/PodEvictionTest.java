@@ -3,7 +3,7 @@ package dev.keelson.agent.eviction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.agent.cgroup.Pods;
-import dev.keelson.agent.eviction.PodEviction.Eviction;
+import dev.keelson.agent.eviction.EvictionDecider.Eviction;
 import dev.keelson.agent.linux.Footprint;
 import dev.keelson.agent.metrics.Page;
 import dev.keelson.agent.node.Pressure;
@@ -33,7 +33,7 @@ final class PodEvictionTest {
 
   private final Node node = new Node();
   private final List<String> reclaimed = new ArrayList<>();
-  private PodEviction podEviction = with();
+  private EvictionDecider podEviction = with();
   private Instant now = START;
 
   /** A node whose figures are fields. */
@@ -54,7 +54,7 @@ final class PodEvictionTest {
     }
 
     @Override
-    public List<Victim> victims(Resource resource) {
+    public List<Victim> candidates(Resource resource) {
       return pods.stream().map(pod -> {
         long amount = used.getOrDefault(pod.json().at("/metadata/uid").asText(), 0L);
         return new Victim(pod, new Consumption(amount, Map.of("c0", amount)));
@@ -68,7 +68,7 @@ final class PodEvictionTest {
     }
 
     @Override
-    public List<PodDiskUsage> written(List<Pod> asked) {
+    public List<PodDiskUsage> diskUsage(List<Pod> asked) {
       return asked.stream().map(pod -> new PodDiskUsage(Map.of(),
           new Footprint(used.getOrDefault(pod.json().at("/metadata/uid").asText(), 0L), 1))).toList();
     }
@@ -82,11 +82,11 @@ final class PodEvictionTest {
     }
   }
 
-  private PodEviction with(String... flags) {
-    return new PodEviction(node, CommandLine.populateCommand(new EvictionFlags(), flags).policy(), reclaimed::add);
+  private EvictionDecider with(String... flags) {
+    return new EvictionDecider(node, CommandLine.populateCommand(new EvictionFlags(), flags).policy(), reclaimed::add);
   }
 
-  private PodEviction soft(int podGraceMax) {
+  private EvictionDecider soft(int podGraceMax) {
     return with("--eviction-soft=memory.available<1Gi", "--eviction-soft-grace-period=memory.available=10s",
         "--eviction-max-pod-grace-period=" + podGraceMax);
   }
@@ -100,14 +100,14 @@ final class PodEvictionTest {
 
   private Optional<String> victimAfter(Duration time) throws IOException {
     now = now.plus(time);
-    return podEviction.look(now).stream().map(Eviction::podUid).reduce((first, second) -> first + "," + second);
+    return podEviction.check(now).stream().map(Eviction::podUid).reduce((first, second) -> first + "," + second);
   }
 
   @Test
   void while_there_is_room_nobody_goes() throws IOException {
     pod("p", 4_000, "0");
     node.capacities.put(Resource.MEMORY, new Capacity(100 * MEBI, 4_000 * MEBI));
-    assertEquals(List.of(), podEviction.look(now));
+    assertEquals(List.of(), podEviction.check(now));
     assertEquals(Set.of(), podEviction.pressures(now));
   }
 
@@ -121,7 +121,7 @@ final class PodEvictionTest {
     pod("critical", 2_000, "0").tree().withObject("/spec").put("priority", 2_000_000_000);
     assertEquals(List.of(new Eviction("greedier", "The node was low on resource: memory. Threshold quantity: 100Mi,"
         + " available: 99Mi. Container c0 was using 300Mi, request is 100Mi, has larger consumption of memory. ")),
-        podEviction.look(now));
+        podEviction.check(now));
     assertEquals(1, Page.of(podEviction.metrics()).value("kubelet_evictions{eviction_signal='memory.available'}"));
     node.pods.removeIf(pod -> pod.json().at("/metadata/uid").asText().startsWith("greed"));
     assertEquals(Optional.of("important"), victimAfter(Duration.ofSeconds(10)));
@@ -168,11 +168,11 @@ final class PodEvictionTest {
         "--eviction-soft-grace-period=memory.available=1m30s");
     pod("p", 10, "0");
     node.capacities.put(Resource.MEMORY, new Capacity(1, 100));
-    assertEquals(List.of(), patient.look(now));
-    assertEquals(List.of(), patient.look(now.plusSeconds(89)));
+    assertEquals(List.of(), patient.check(now));
+    assertEquals(List.of(), patient.check(now.plusSeconds(89)));
     assertEquals(Set.of(Pressure.MEMORY), patient.pressures(now.plusSeconds(89)));
     assertEquals(List.of(), reclaimed);
-    assertEquals(1, patient.look(now.plusSeconds(90)).size());
+    assertEquals(1, patient.check(now.plusSeconds(90)).size());
     assertEquals(List.of("memory"), reclaimed);
   }
 
@@ -183,7 +183,7 @@ final class PodEvictionTest {
     pod("p", 10, "0").tree().withObject("/spec").put("terminationGracePeriodSeconds", own);
     node.capacities.put(Resource.MEMORY, new Capacity(500 * MEBI, 4_000 * MEBI));
     victimAfter(Duration.ZERO);
-    assertEquals(Duration.ofSeconds(expected), podEviction.look(now.plusSeconds(10)).getFirst().graceMax());
+    assertEquals(Duration.ofSeconds(expected), podEviction.check(now.plusSeconds(10)).getFirst().graceMax());
   }
 
   @Test
@@ -195,7 +195,7 @@ final class PodEvictionTest {
     assertEquals(Optional.of("p"), victimAfter(Duration.ofSeconds(10)));
     assertEquals(Optional.empty(), victimAfter(Duration.ofSeconds(100)));
     node.capacities.put(Resource.MEMORY, new Capacity(50 * MEBI, 4_000 * MEBI));
-    assertEquals(Duration.ZERO, podEviction.look(now.plusSeconds(10)).getFirst().graceMax());
+    assertEquals(Duration.ZERO, podEviction.check(now.plusSeconds(10)).getFirst().graceMax());
   }
 
   @Test
@@ -206,21 +206,21 @@ final class PodEvictionTest {
     assertEquals(Optional.empty(), victimAfter(Duration.ZERO));
     for (long available : List.of(99L, 499L)) {
       node.capacities.put(Resource.MEMORY, new Capacity(available * MEBI, 4_000 * MEBI));
-      assertEquals(Optional.of("p"), victimAfter(PodEviction.CLEANUP_WAIT));
+      assertEquals(Optional.of("p"), victimAfter(EvictionDecider.CLEANUP_TIMEOUT));
       assertEquals(Set.of(Pressure.MEMORY), podEviction.pressures(now));
     }
     node.capacities.put(Resource.MEMORY, new Capacity(500 * MEBI, 4_000 * MEBI));
-    assertEquals(Optional.empty(), victimAfter(PodEviction.CLEANUP_WAIT));
+    assertEquals(Optional.empty(), victimAfter(EvictionDecider.CLEANUP_TIMEOUT));
     assertEquals(Set.of(), podEviction.pressures(now));
   }
 
   @Test
   void who_writes_more_than_he_may_goes_even_when_there_is_room() throws IOException {
     var pod = pod("p", 3, "0");
-    assertEquals(List.of(), podEviction.look(now));
+    assertEquals(List.of(), podEviction.check(now));
     pod.tree().withObject("/spec").putArray("volumes")
         .add(Pods.json("{'name': 'cache', 'emptyDir': {'sizeLimit': '2Mi'}}"));
-    assertEquals(List.of(new Eviction("p", "a volume is full")), podEviction.look(now));
+    assertEquals(List.of(new Eviction("p", "a volume is full")), podEviction.check(now));
     var page = Page.of(podEviction.metrics());
     assertEquals(1, page.value("kubelet_evictions{eviction_signal='emptydirfs.limit'}"));
     assertEquals(0, page.value("kubelet_evictions{eviction_signal='memory.available'}"));

@@ -56,7 +56,7 @@ final class FencedHandoverTest {
   @Test
   void only_the_version_that_has_stopped_is_deleted_and_not_by_force() {
     handover.release(pod("true", "StatefulSet"));
-    assertEquals(List.of(Deletion.usual().ifUid("u").ifVersion("7")), deletions);
+    assertEquals(List.of(Deletion.defaults().ifUid("u").ifVersion("7")), deletions);
   }
 
   @Test
@@ -64,7 +64,7 @@ final class FencedHandoverTest {
     own.editSpec().setTaints(List.of());
     handover.release(pod("true", "StatefulSet"));
     assertEquals(List.of(), deletions);
-    assertTrue(handover.moves(pod("true", "StatefulSet")));
+    assertTrue(handover.shouldMove(pod("true", "StatefulSet")));
   }
 
   /** A claim has the name of the node that can use its volume. */
@@ -81,7 +81,7 @@ final class FencedHandoverTest {
     var pod = pod("true", "StatefulSet").setSpec(PodSpec.of(Yaml.object(spec)).setNodeName("a"));
     handover.release(pod);
     assertEquals(moves ? 1 : 0, deletions.size());
-    assertEquals(moves, handover.moves(pod));
+    assertEquals(moves, handover.shouldMove(pod));
   }
 
   @Test
@@ -93,8 +93,8 @@ final class FencedHandoverTest {
 
   @Test
   void pods_stay_that_are_not_fenced_or_have_nowhere_to_go() {
-    assertFalse(handover.moves(pod("false", "StatefulSet")));
-    assertFalse(handover.moves(pod("true", "DaemonSet")));
+    assertFalse(handover.shouldMove(pod("false", "StatefulSet")));
+    assertFalse(handover.shouldMove(pod("true", "DaemonSet")));
     other.editSpec().setUnschedulable(true);
     handover.release(pod("true", "StatefulSet"));
     assertEquals(List.of(), deletions);

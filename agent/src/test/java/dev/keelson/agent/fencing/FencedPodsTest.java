@@ -63,7 +63,7 @@ final class FencedPodsTest {
     }
 
     @Override
-    public boolean cover(Map<Path, Long> deadlines) throws IOException {
+    public boolean setDeadlines(Map<Path, Long> deadlines) throws IOException {
       if (!guardWorks) {
         throw new IOException("broken");
       }
@@ -193,7 +193,7 @@ final class FencedPodsTest {
     assertEquals(FencingFailure.NO_GUARD, refusal(pods));
     assertFalse(renew(pods));
 
-    var process = Tools.HERE.start("cat");
+    var process = Tools.HOST.start("cat");
     try (var _ = process.getOutputStream()) {
       Files.writeString(cgroup().resolve("cgroup.procs"), process.pid() + "\n");
       now = 1 + LEASE;

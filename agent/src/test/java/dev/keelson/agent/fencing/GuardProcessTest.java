@@ -56,8 +56,8 @@ final class GuardProcessTest {
   @BeforeAll
   static void compile() throws Exception {
     assumeTrue(SearchPath.find("cc", System.getenv().getOrDefault("PATH", "")).isPresent(), "needs a C compiler");
-    Tools.HERE.run("cc", "-o", programs + "/keelson-guard", "src/main/c/guard.c");
-    Tools.HERE.run("cc", "-o", Files.createDirectory(programs.resolve("mock")) + "/keelson-guard",
+    Tools.HOST.run("cc", "-o", programs + "/keelson-guard", "src/main/c/guard.c");
+    Tools.HOST.run("cc", "-o", Files.createDirectory(programs.resolve("mock")) + "/keelson-guard",
         "src/main/c/guard.c", "src/test/c/watchdog.c");
   }
 
@@ -80,7 +80,7 @@ final class GuardProcessTest {
   }
 
   private Member startIn(Path pod) throws IOException {
-    var process = Tools.HERE.start("cat");
+    var process = Tools.HOST.start("cat");
     var file = Files.createDirectories(pod.resolve("container/nested")).resolve("cgroup.procs");
     members.add(new Member(process, Files.writeString(file, process.pid() + "\n")));
     return members.getLast();
@@ -95,7 +95,7 @@ final class GuardProcessTest {
     var expiring = startIn(pod(1));
     var other = startIn(pod(2));
     long deadline = BootClock.nanos() / 1_000_000 * 1_000_000 + 500_000_000;
-    assertTrue(guard().cover(Map.of(pod(1), deadline, pod(2), NEVER)));
+    assertTrue(guard().setDeadlines(Map.of(pod(1), deadline, pod(2), NEVER)));
 
     try (var stalled = SocketChannel.open(UnixDomainSocketAddress.of(directory.resolve("guard.sock")))) {
       stalled.write(ByteBuffer.wrap(new byte[] {'1'}));
@@ -109,8 +109,8 @@ final class GuardProcessTest {
   /** No test can suspend the machine. */
   @Test
   void the_guard_waits_on_the_clock_that_runs_during_a_suspend() throws Exception {
-    assertTrue(guard().cover(Map.of(pod(1), NEVER)));
-    assertEquals("clockid: 7\n", Tools.HERE.run("grep", "-rh", "clockid", "/proc/" + running().pid() + "/fdinfo"));
+    assertTrue(guard().setDeadlines(Map.of(pod(1), NEVER)));
+    assertEquals("clockid: 7\n", Tools.HOST.run("grep", "-rh", "clockid", "/proc/" + running().pid() + "/fdinfo"));
   }
 
   @Test
@@ -118,7 +118,7 @@ final class GuardProcessTest {
     var pod = directory.resolve("memory/pod1");
     var state = Files.createFile(Files.createDirectories(directory.resolve("freezer/pod1")).resolve("freezer.state"));
     var member = startIn(pod);
-    assertTrue(guard().cover(Map.of(pod, 0L)));
+    assertTrue(guard().setDeadlines(Map.of(pod, 0L)));
     member.awaitKilled();
     startIn(pod).awaitKilled(); // the first round is over
     assertEquals("THAWED", Files.readString(state));
@@ -126,9 +126,9 @@ final class GuardProcessTest {
 
   @Test
   void a_new_agent_finds_the_guard_and_shortens_no_deadline() throws Exception {
-    guard().cover(Map.of(pod(1), NEVER));
+    guard().setDeadlines(Map.of(pod(1), NEVER));
     var kept = startIn(pod(1));
-    assertFalse(guard().cover(Map.of(pod(1), 0L, pod(2), 0L)));
+    assertFalse(guard().setDeadlines(Map.of(pod(1), 0L, pod(2), 0L)));
     startIn(pod(2)).awaitKilled();
     startIn(pod(2)).awaitKilled();
     kept.assertWasSpared();
@@ -136,18 +136,19 @@ final class GuardProcessTest {
 
   @Test
   void a_terminated_guard_kills_its_pods_and_is_replaced() throws Exception {
-    guard().cover(Map.of(pod(1), NEVER));
+    guard().setDeadlines(Map.of(pod(1), NEVER));
     var first = running();
     var member = startIn(pod(1));
     GuardProcess.terminate(directory);
     member.awaitKilled();
     first.onExit().get();
-    assertTrue(guard().cover(Map.of(pod(1), NEVER)));
+    assertTrue(guard().setDeadlines(Map.of(pod(1), NEVER)));
   }
 
   @Test
   void other_cgroups_are_refused() {
-    var refused = assertThrows(IOException.class, () -> guard().cover(Map.of(directory.resolve("kubepods"), 0L)));
+    var refused = assertThrows(IOException.class, () -> guard()
+        .setDeadlines(Map.of(directory.resolve("kubepods"), 0L)));
     assertEquals("the guard did not confirm the pods: [error not the cgroup of a pod]", refused.getMessage());
   }
 
@@ -156,14 +157,14 @@ final class GuardProcessTest {
     var device = Files.createFile(directory.resolve("device"));
     var guard = guard("mock/keelson-guard", device, true);
     Files.writeString(Files.createDirectory(pod(2)).resolve("cgroup.procs"), "0\n");
-    guard.cover(Map.of(pod(1), NEVER));
-    guard.cover(Map.of(pod(2), 0L));
+    guard.setDeadlines(Map.of(pod(1), NEVER));
+    guard.setDeadlines(Map.of(pod(2), 0L));
     var fed = Files.readString(device);
     assertTrue(fed.matches("[.]+"), fed);
 
     var process = running();
-    guard.cover(Map.of(pod(2), 0L));
-    guard.cover(Map.of());
+    guard.setDeadlines(Map.of(pod(2), 0L));
+    guard.setDeadlines(Map.of());
     process.onExit().get();
     assertEquals(fed + "V", Files.readString(device));
   }
@@ -171,7 +172,7 @@ final class GuardProcessTest {
   @Test
   void the_watchdog_is_neither_started_nor_stopped_before_the_first_request() throws Exception {
     var device = Files.createFile(directory.resolve("device"));
-    var process = Tools.HERE.start(programs + "/mock/keelson-guard", directory + "/guard.sock", device.toString(), "4");
+    var process = Tools.HOST.start(programs + "/mock/keelson-guard", directory + "/guard.sock", device.toString(), "4");
     try (var output = process.inputReader()) {
       assertEquals("ready", output.readLine());
     }
@@ -183,9 +184,9 @@ final class GuardProcessTest {
   @Test
   void an_unusable_watchdog_is_an_error_only_if_it_was_named() throws Exception {
     var file = Files.writeString(directory.resolve("file"), "data");
-    assertTrue(guard("keelson-guard", file, false).cover(Map.of(pod(1), NEVER)));
+    assertTrue(guard("keelson-guard", file, false).setDeadlines(Map.of(pod(1), NEVER)));
     var refused =
-        assertThrows(IOException.class, () -> guard("keelson-guard", file, true).cover(Map.of(pod(1), NEVER)));
+        assertThrows(IOException.class, () -> guard("keelson-guard", file, true).setDeadlines(Map.of(pod(1), NEVER)));
     assertTrue(refused.toString().contains(file + " is not a watchdog device"), refused::toString);
     assertEquals("data", Files.readString(file));
   }

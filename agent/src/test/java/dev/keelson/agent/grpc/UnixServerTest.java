@@ -20,11 +20,11 @@ final class UnixServerTest {
     var socket = directory.resolve("s");
     try (var other = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       other.bind(UnixDomainSocketAddress.of(socket));
-      var refused = assertThrows(IOException.class, () -> UnixServer.vacate(socket));
+      var refused = assertThrows(IOException.class, () -> UnixServer.removeStaleSocket(socket));
       assertEquals("another process, such as a kubelet, listens on it", refused.getMessage());
       SocketChannel.open(UnixDomainSocketAddress.of(socket)).close();
     }
-    UnixServer.vacate(socket);
+    UnixServer.removeStaleSocket(socket);
     assertTrue(Files.notExists(socket));
   }
 }

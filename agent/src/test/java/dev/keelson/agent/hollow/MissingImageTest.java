@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class MissingImageTest {
   private static Optional<String> objection(String image) {
-    return MissingImage.objection(ImageName.of(image));
+    return MissingImage.pullError(ImageName.of(image));
   }
 
   @Test

@@ -38,7 +38,7 @@ public final class FakeLinux implements Linux {
   }
 
   @Override
-  public void mountMemory(Path directory, String options) throws IOException {
+  public void mountTmpfs(Path directory, String options) throws IOException {
     if (old && options.contains("noswap")) {
       throw new LinuxFailure("cannot mount " + directory + ": Invalid argument", INVALID);
     }
@@ -98,20 +98,20 @@ public final class FakeLinux implements Linux {
   }
 
   @Override
-  public Space space(Path path) throws IOException {
+  public FileSystemSize space(Path path) throws IOException {
     var store = Files.getFileStore(path);
-    return new Space(store.getTotalSpace(), store.getUsableSpace(), 0, 0);
+    return new FileSystemSize(store.getTotalSpace(), store.getUsableSpace(), 0, 0);
   }
 
   @Override
-  public Opened openBelow(Path directory, Path part) throws IOException {
+  public OpenHandle openBelow(Path directory, Path part) throws IOException {
     var top = directory.toRealPath();
     var found = top.resolve(part).toRealPath();
     if (!found.startsWith(top)) {
       throw new LinuxFailure("cannot open " + part + " in " + directory + ": Invalid cross-device link",
-          LinuxFailure.LEADS_OUT);
+          LinuxFailure.EXDEV);
     }
-    return new Opened() {
+    return new OpenHandle() {
       @Override
       public Path path() {
         return found;

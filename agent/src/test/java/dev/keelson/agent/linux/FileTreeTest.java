@@ -38,7 +38,7 @@ final class FileTreeTest {
 
   @AfterEach
   void remove() throws IOException {
-    Removal.tree(top);
+    Removal.deleteTree(top);
   }
 
   @Test
@@ -48,7 +48,7 @@ final class FileTreeTest {
     var footprint = FileTree.footprint(top);
     assertEquals(4, footprint.files());
     assertEquals(2, footprint.bytes() / MEBIBYTE);
-    Removal.tree(OddTrees.named(top, "%FF%0A%0D"));
+    Removal.deleteTree(OddTrees.named(top, "%FF%0A%0D"));
     assertEquals(2, FileTree.footprint(top).files());
   }
 
@@ -58,7 +58,7 @@ final class FileTreeTest {
     Files.createDirectories(top.resolve("deleted-0/taken"));
     OddTrees.bury(chain, LEVELS);
     assertEquals(4 + 3 * LEVELS, FileTree.footprint(top).files());
-    Removal.tree(top);
+    Removal.deleteTree(top);
     assertFalse(Files.exists(top));
     assertEquals(Footprint.NONE, FileTree.footprint(top));
   }
@@ -90,8 +90,8 @@ final class FileTreeTest {
   void links_are_not_followed() throws IOException {
     Files.createSymbolicLink(top.resolve("link"), outside);
     assertEquals(2, FileTree.footprint(top).files());
-    Removal.tree(top);
-    Removal.tree(Files.createSymbolicLink(top, outside));
+    Removal.deleteTree(top);
+    Removal.deleteTree(Files.createSymbolicLink(top, outside));
     assertTrue(Files.exists(outside.resolve("precious")));
   }
 
@@ -142,8 +142,8 @@ final class FileTreeTest {
     linux.bind(outside.resolve("precious"), file);
     try {
       assertEquals(1, FileTree.footprint(top).files());
-      assertThrows(LinuxFailure.class, () -> Removal.tree(top));
-      assertThrows(LinuxFailure.class, () -> Removal.tree(shown));
+      assertThrows(LinuxFailure.class, () -> Removal.deleteTree(top));
+      assertThrows(LinuxFailure.class, () -> Removal.deleteTree(shown));
       assertTrue(Files.exists(outside.resolve("precious")));
     } finally {
       linux.unmount(shown);

@@ -49,7 +49,7 @@ final class NativeLinuxTest {
         36 35 98:0 /caf\u00e9\r/x//deleted /a\\012\\134040\u00ff$ rw - ext4 /dev/root rw
         37 35 0:4 net:[4026531840] /run/netns/a rw - nsfs nsfs rw
         """, StandardCharsets.ISO_8859_1);
-    var mounts = Mount.table(table);
+    var mounts = Mount.readTable(table);
     assertEquals(2, mounts.size());
     assertEquals(Path.of(URI.create("file:///caf%E9%0D/x/deleted")), mounts.getFirst().root());
     assertEquals(Path.of(URI.create("file:///a%0A%5C040%FF$")), mounts.getFirst().target());
@@ -78,7 +78,7 @@ final class NativeLinuxTest {
     var targets = IntStream.range(0, 1_000).mapToObj(i -> Path.of("/pods/" + i)).toList();
     var table = Files.write(directory.resolve("mountinfo"),
         targets.stream().map(target -> "36 35 0:9 / " + target + " rw - tmpfs tmpfs rw").toList());
-    assertEquals(targets, Mount.table(table).stream().map(Mount::target).toList());
+    assertEquals(targets, Mount.readTable(table).stream().map(Mount::target).toList());
   }
 
   @Test
@@ -96,7 +96,7 @@ final class NativeLinuxTest {
     }
     for (var out : new String[] {"out", "far", "..", "/"}) {
       var refusal = assertThrows(LinuxFailure.class, () -> linux.openBelow(top, Path.of(out)).close());
-      assertEquals(LinuxFailure.LEADS_OUT, refusal.errno());
+      assertEquals(LinuxFailure.EXDEV, refusal.errno());
     }
     assertThrows(NoSuchFileException.class, () -> linux.openBelow(top, Path.of("none")).close());
   }
@@ -121,12 +121,12 @@ final class NativeLinuxTest {
   void what_is_mounted_can_be_unmounted_and_who_may_not_mount_hears_it() throws IOException {
     var memory = Files.createDirectory(directory.resolve("memory"));
     if (!Privilege.mounts()) {
-      var refusal = assertThrows(LinuxFailure.class, () -> linux.mountMemory(memory, "")).toString();
+      var refusal = assertThrows(LinuxFailure.class, () -> linux.mountTmpfs(memory, "")).toString();
       assertTrue(refusal.endsWith("Operation not permitted; the agent has to run as root"), refusal);
       abort("mounting needs CAP_SYS_ADMIN");
     }
     var shown = Files.createDirectory(directory.resolve("shown"));
-    linux.mountMemory(memory, "size=65536");
+    linux.mountTmpfs(memory, "size=65536");
     try {
       Files.writeString(memory.resolve("file"), "x");
       assertThrows(IOException.class, () -> Files.write(memory.resolve("large"), new byte[MEBIBYTE]));

@@ -8,7 +8,7 @@ import java.util.List;
 /** A page of metrics, as Prometheus reads it. */
 public record Page(String text) {
   public static Page of(List<Family> families) {
-    return new Page(new String(new Registry(families).page(), StandardCharsets.UTF_8));
+    return new Page(new String(new Registry(families).render(), StandardCharsets.UTF_8));
   }
 
   /** The value of a series, whose labels are sorted and in single quotes. */

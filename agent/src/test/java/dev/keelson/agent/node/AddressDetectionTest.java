@@ -72,9 +72,9 @@ final class AddressDetectionTest {
     machine.addresses.add("127.0.0.1");
     assertEquals("waits", chosen(Duration.ZERO));
     var address = AddressDetection.choose(machine, LONG).orElseThrow();
-    assertEquals(Optional.empty(), address.change());
+    assertEquals(Optional.empty(), address.changeReason());
     machine.ipv4 = Optional.of("10.0.0.7");
-    assertTrue(address.change().orElseThrow().contains("from 127.0.0.1 to 10.0.0.7"));
+    assertTrue(address.changeReason().orElseThrow().contains("from 127.0.0.1 to 10.0.0.7"));
   }
 
   @Test
@@ -113,11 +113,11 @@ final class AddressDetectionTest {
     machine.ipv4 = Optional.of("10.0.0.7");
     var address = AddressDetection.choose(machine, Duration.ZERO).orElseThrow();
     machine.ipv4 = Optional.empty();
-    assertEquals(Optional.empty(), address.change(), "the link is down");
+    assertEquals(Optional.empty(), address.changeReason(), "the link is down");
     machine.ipv4 = Optional.of("10.8.0.2");
     machine.addresses.add("10.0.0.7");
-    assertEquals(Optional.empty(), address.change(), "a VPN has taken the default route");
+    assertEquals(Optional.empty(), address.changeReason(), "a VPN has taken the default route");
     machine.addresses.clear();
-    assertTrue(address.change().orElseThrow().contains("from 10.0.0.7 to 10.8.0.2"));
+    assertTrue(address.changeReason().orElseThrow().contains("from 10.0.0.7 to 10.8.0.2"));
   }
 }

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.node.NodeInfo.Machine;
 import dev.keelson.orchestrator.client.event.EventRecorder;
-import dev.keelson.orchestrator.client.liveness.HeartbeatPace;
+import dev.keelson.orchestrator.client.liveness.HeartbeatSchedule;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ final class NodeKeeperTest {
 
   private final RecordingApi api = new RecordingApi();
   private final List<String> events = new ArrayList<>();
-  private HeartbeatPace pace = HeartbeatPace.SMALL;
+  private HeartbeatSchedule pace = HeartbeatSchedule.SMALL;
   private Instant now = START;
   private List<String> problems = List.of("container runtime network not ready: cni plugin not initialized");
   private Set<Pressure> pressures = Set.of();
@@ -283,10 +283,10 @@ final class NodeKeeperTest {
     clone.renewIfPresent();
     beatAfter(original, Duration.ofSeconds(10));
     clone.reportDue(pace);
-    assertEquals(List.of(StoredRegistration.cloned("n1", "10.0.0.1")),
+    assertEquals(List.of(StoredRegistration.cloneMessage("n1", "10.0.0.1")),
         exits.stream().map(IOException::getMessage).toList());
     assertEquals(List.of(1, 2), List.of(api.statuses.size(), api.renewals));
-    assertEquals(StoredRegistration.cloned("n1", "10.0.0.1") + ", and delete " + data.resolve("cloned"),
+    assertEquals(StoredRegistration.cloneMessage("n1", "10.0.0.1") + ", and delete " + data.resolve("cloned"),
         assertThrows(IOException.class, () -> boot(data, "clone", hasAddress, exits)).getMessage());
   }
 
@@ -322,7 +322,7 @@ final class NodeKeeperTest {
   }
 
   private NodeKeeper keeperInLargeCluster() {
-    pace = new HeartbeatPace(300);
+    pace = new HeartbeatSchedule(300);
     problems = List.of();
     var keeper = keeper();
     keeper.reportDue(pace);

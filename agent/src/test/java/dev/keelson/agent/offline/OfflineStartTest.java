@@ -11,7 +11,7 @@ import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.UnsupportedApi;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ChangeStream;
-import dev.keelson.orchestrator.client.ObjectPage;
+import dev.keelson.orchestrator.client.ListResult;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
@@ -67,7 +67,7 @@ final class OfflineStartTest {
 
   private final class Servers extends UnsupportedApi {
     @Override
-    public ObjectPage list(ResourceType type, Selection selection) {
+    public ListResult list(ResourceType type, Selection selection) {
       if (!reachable) {
         throw new Unreachable("no route to host", new IOException());
       }
@@ -208,14 +208,14 @@ final class OfflineStartTest {
       assertEquals(Set.of("add old", "add web"), nextTwo(changes));
       start.reported(WEB, new Report("web", status("10.1.0.9", "True"), false));
       assertEquals("update web", changes.take());
-      assertFalse(start.current().isDone());
+      assertFalse(start.upToDate().isDone());
       assertFalse(start.responded().isDone());
 
       cluster.remove(ResourceTypes.PODS, new ObjectKey("default", "old"));
       reachable = true;
       start.responded().join();
       start.end();
-      start.current().join();
+      start.upToDate().join();
       assertEquals(List.of("add db", "update web", "delete old"), List.copyOf(changes));
 
       changes.clear();

@@ -52,7 +52,7 @@ final class PodsMountTest {
   }
 
   private Path memory(Path directory) throws IOException {
-    linux.mountMemory(Files.createDirectories(directory), "size=65536");
+    linux.mountTmpfs(Files.createDirectories(directory), "size=65536");
     return directory;
   }
 

@@ -20,14 +20,14 @@ final class ImageNameTest {
     assertEquals("localhost:5000/a/b:latest", ImageName.of("localhost:5000/a/b").toString());
     assertEquals("docker.io/library/x@sha256:00ff", ImageName.of("x@sha256:00ff").toString());
     assertEquals("docker.io/library/x", ImageName.of("x:1@sha256:00ff").repository());
-    assertEquals("pause", ImageName.of("registry.k8s.io/pause:3.9").family());
+    assertEquals("pause", ImageName.of("registry.k8s.io/pause:3.9").baseName());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"docker.io/jocatalin/kubernetes-bootcamp:v1", "Registry.example:5000/a_b/c--d.e:V1_2-x",
       "[fd00::1]:5000/x", "nginx" + DIGEST, "nginx:1.25" + DIGEST})
   void what_runtimes_take_is_a_name(String text) {
-    assertEquals(Optional.empty(), ImageName.objection(text));
+    assertEquals(Optional.empty(), ImageName.validationError(text));
   }
 
   @ParameterizedTest
@@ -38,12 +38,12 @@ final class ImageNameTest {
       "Nginx:1, invalid reference format: repository name (library/Nginx) must be lowercase"})
   void nonsense_is_no_name(String text, String why) {
     assertEquals(Optional.of("Failed to apply default image tag \"" + text + "\": couldn't parse image name \"" + text
-        + "\": " + why), ImageName.objection(text));
+        + "\": " + why), ImageName.validationError(text));
   }
 
   @Test
   void a_name_has_an_end() {
-    assertEquals(Optional.of(true), ImageName.objection("a.".repeat(100_000) + "a").map(
+    assertEquals(Optional.of(true), ImageName.validationError("a.".repeat(100_000) + "a").map(
         why -> why.endsWith("repository name must not be more than 255 characters")));
   }
 }

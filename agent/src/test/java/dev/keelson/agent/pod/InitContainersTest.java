@@ -56,12 +56,12 @@ final class InitContainersTest {
 
   @Test
   void only_the_hooks_of_sidecars_begin_early() {
-    assertEquals(List.of("s"), names(PodMachine.earlyPreStopHooks(Story.of(SPEC).run())));
+    assertEquals(List.of("s"), names(PodStateMachine.earlyPreStopHooks(Story.of(SPEC).run())));
   }
 
   @Test
   void the_sidecars_of_a_force_deleted_pod_are_stopped_last() {
     assertEquals(List.of(List.of("i", "c", "d"), List.of("s", "t")),
-        PodMachine.forcedStopOrder(Story.of(SPEC).run()).stream().map(InitContainersTest::names).toList());
+        PodStateMachine.forcedStopOrder(Story.of(SPEC).run()).stream().map(InitContainersTest::names).toList());
   }
 }

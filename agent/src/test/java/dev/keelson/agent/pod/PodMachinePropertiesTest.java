@@ -103,7 +103,7 @@ final class PodMachinePropertiesTest {
         }
       }
       case 8 -> story.receives(random.nextBoolean() ? new Signal.ImageFound(name, "other")
-          : new Signal.PostStartFailed(name, "no", new Instance("id", "image", "digest"), End.of(1)));
+          : new Signal.PostStartFailed(name, "no", new Instance("id", "image", "digest"), ContainerExit.of(1)));
       default -> {
         if (!open.isEmpty()) {
           answer(story, open.remove(random.nextInt(open.size())));
@@ -141,7 +141,7 @@ final class PodMachinePropertiesTest {
   /** It does what is expected of it. */
   private static void behave(Story story, String name) {
     story.receives(new Signal.StartupProbePassed(name)).receives(new Signal.Probed(name, true));
-    if (story.run().inits().anyMatch(each -> each.name().equals(name) && each.is(ContainerRole.INIT))) {
+    if (story.run().initContainers().anyMatch(each -> each.name().equals(name) && each.hasRole(ContainerRole.INIT))) {
       story.exits(name, 0);
     }
   }

@@ -81,7 +81,8 @@ final class PodTroubleTest {
   @Test
   void a_hook_that_fails_ends_the_container() {
     var story = Story.single("Always").sandboxed().receives(new Signal.ImagePulled("c", Optional.empty()))
-        .receives(new Signal.PostStartFailed("c", "no", new Instance("hollow://1", "nginx", "id"), End.of(143)));
+        .receives(new Signal.PostStartFailed("c", "no", new Instance("hollow://1", "nginx", "id"),
+            ContainerExit.of(143)));
     assertEquals("Running c=PostStartHookError", story.shown());
     assertEquals("143", state(story, "/lastState/terminated/exitCode"));
     assertEquals("hollow://1", state(story, "/lastState/terminated/containerID"));
@@ -177,7 +178,8 @@ final class PodTroubleTest {
   void the_runtime_knows_best_how_a_container_ended() {
     var story = Story.single("Never").sandboxed().starts("c");
     var begun = Instant.parse("2026-11-21T21:00:00Z");
-    story.receives(new Signal.Exited("c", new End(137, "OOMKilled", "too much", begun, begun.plusSeconds(7))));
+    story.receives(new Signal.Exited("c",
+        new ContainerExit(137, "OOMKilled", "too much", begun, begun.plusSeconds(7))));
     assertEquals("Failed c=OOMKilled137", story.shown());
     assertEquals("{\"exitCode\":137,\"reason\":\"OOMKilled\",\"message\":\"too much\",\"startedAt\":"
         + "\"2026-11-21T21:00:00Z\",\"finishedAt\":\"2026-11-21T21:00:07Z\",\"containerID\":\"hollow://c\"}",
@@ -222,7 +224,7 @@ final class PodTroubleTest {
         + "\"startTime\":\"2026-11-21T22:00:00Z\"}",
         story.status().toString());
     assertEquals(List.of("! OutOfcpu: too much"), story.events);
-    var step = PodMachine.on(
+    var step = PodStateMachine.on(
         PodRun.fresh(RunSpec.of(Pod.of(story.pod)), story.now),
         new Signal.PodRejected("OutOfcpu", "too much"), story.now);
     assertEquals(story.run(), step.run());

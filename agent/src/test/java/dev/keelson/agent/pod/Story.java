@@ -28,7 +28,7 @@ final class Story {
 
   private Story(ObjectNode pod) {
     this.pod = pod;
-    var step = PodMachine.begin(RunSpec.of(Pod.of(pod)), now);
+    var step = PodStateMachine.begin(RunSpec.of(Pod.of(pod)), now);
     this.run = step.run();
     note(step);
   }
@@ -56,7 +56,7 @@ final class Story {
   }
 
   Story receives(Signal signal) {
-    var step = PodMachine.on(run, signal, now);
+    var step = PodStateMachine.on(run, signal, now);
     run = step.run();
     note(step);
     pod.set("status", status());
@@ -65,7 +65,7 @@ final class Story {
 
   /** A new agent continues from the pod's status. */
   Story resumed() {
-    var step = PodMachine.resume(PodMemory.of(Pod.of(pod)).orElseThrow(), now);
+    var step = PodStateMachine.resume(PodRunRestorer.of(Pod.of(pod)).orElseThrow(), now);
     run = step.run();
     asked.clear();
     note(step);
@@ -103,7 +103,7 @@ final class Story {
   }
 
   Story exits(String container, int code) {
-    return receives(new Signal.Exited(container, End.of(code)));
+    return receives(new Signal.Exited(container, ContainerExit.of(code)));
   }
 
   Story after(long seconds) {

@@ -38,9 +38,9 @@ final class SuspensionTest {
     assertEquals("Running c=NodeShutdown", story.shown());
     assertTrue(story.status().path("podIPs").isNull());
 
-    var booted = PodMachine.resume(PodMemory.of(Pod.of(story.pod)).orElseThrow(), story.now);
+    var booted = PodStateMachine.resume(PodRunRestorer.of(Pod.of(story.pod)).orElseThrow(), story.now);
     assertEquals(List.of(new Action.CreateSandbox()), booted.actions());
-    var next = PodMachine.on(booted.run(), new Signal.SandboxCreated(List.of("10.0.0.8")), story.now);
+    var next = PodStateMachine.on(booted.run(), new Signal.SandboxCreated(List.of("10.0.0.8")), story.now);
     assertInstanceOf(Action.PullImage.class, next.actions().getFirst());
     assertTrue(next.run().containers().getFirst().last().isPresent(), "the start counts as a restart");
     for (var run : List.of(booted.run(), next.run())) {

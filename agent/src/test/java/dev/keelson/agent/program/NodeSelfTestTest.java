@@ -4,9 +4,9 @@ import static dev.keelson.orchestrator.client.ResourceTypes.ENDPOINT_SLICES;
 import static dev.keelson.orchestrator.client.ResourceTypes.SERVICES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.agent.network.dns.DnsReplacement;
+import dev.keelson.agent.network.dns.ExternalDnsCheck;
 import dev.keelson.agent.network.proxy.SampleCluster;
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import java.net.InetAddress;
@@ -30,10 +30,10 @@ class NodeSelfTestTest {
         "{metadata: {namespace: 'kube-system', name: 'kube-dns'}, spec: {clusterIPs: ['10.96.0.10']}}"));
     api.put(ENDPOINT_SLICES, SampleCluster.read("{metadata: {namespace: 'kube-system', name: 'a',"
         + " labels: {'kubernetes.io/service-name': 'kube-dns'}}, endpoints: " + dnsPods + "}"));
-    try (var services = ServiceBook.start(api, new Random(1))) {
+    try (var services = ServiceCache.start(api, new Random(1))) {
       services.synced().get();
       var node = SampleCluster.read("{metadata: {name: 'm1', annotations: " + annotations + "}}");
-      var replaced = new DnsReplacement(services, InetAddress.ofLiteral("10.96.0.10"));
+      var replaced = new ExternalDnsCheck(services, InetAddress.ofLiteral("10.96.0.10"));
       assertEquals(checks, String.join(" ",
           NodeSelfTest.scope(Optional.of(Node.of(node)), replaced.getAsBoolean()).checks().stream().map(Enum::name)
           .toList()));

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.agent.runtime.gc.GarbageCollectionSettings;
-import dev.keelson.agent.runtime.gc.ImageDisk;
+import dev.keelson.agent.runtime.gc.ImageGcThresholds;
 import dev.keelson.agent.runtime.gc.ImageLifetime;
 import dev.keelson.agent.runtime.gc.LogRotation;
 import dev.keelson.orchestrator.types.kubelet.v1beta1.KubeletConfiguration;
@@ -40,8 +40,8 @@ final class RuntimeOptionsTest {
     var options = parse("--seccomp-default=true", "--image-gc-high-threshold=70", "--image-gc-low-threshold=0",
         "--minimum-image-ttl-duration=0", "--image-maximum-gc-age=1h30m", "--container-log-max-size=1Ki",
         "--container-log-max-files=2", "--image-pull-credentials-verification-policy=NeverVerify");
-    assertEquals(new GarbageCollectionSettings(new LogRotation(1_024, 2), new ImageDisk(70, 0),
-        new ImageLifetime(Duration.ZERO, Duration.ofMinutes(90)), path, path), options.collection(path, path));
+    assertEquals(new GarbageCollectionSettings(new LogRotation(1_024, 2), new ImageGcThresholds(70, 0),
+        new ImageLifetime(Duration.ZERO, Duration.ofMinutes(90)), path, path), options.gcSettings(path, path));
     assertTrue(options.seccompDefault() && !options.verifiesPulls());
   }
 

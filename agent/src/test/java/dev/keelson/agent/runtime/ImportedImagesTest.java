@@ -20,7 +20,7 @@ import dev.keelson.agent.runtime.cri.proto.ListImagesResponse;
 import dev.keelson.agent.runtime.cri.proto.PullImageRequest;
 import dev.keelson.agent.runtime.cri.proto.PullImageResponse;
 import dev.keelson.agent.runtime.cri.proto.RuntimeServiceGrpc;
-import dev.keelson.agent.runtime.image.ImageWork;
+import dev.keelson.agent.runtime.image.ImagePuller;
 import dev.keelson.agent.runtime.image.PullCredentials;
 import dev.keelson.agent.runtime.image.Pulls;
 import dev.keelson.agent.sample.UnsupportedApi;
@@ -58,7 +58,7 @@ final class ImportedImagesTest {
   private final Closer parts = new Closer();
   private final Map<String, Image> images = new ConcurrentHashMap<>();
   private volatile Status pullResult = Status.OK;
-  private ImageWork work;
+  private ImagePuller work;
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
@@ -73,7 +73,7 @@ final class ImportedImagesTest {
         return (ObjectNode) secret.json();
       }
     }));
-    work = new ImageWork(cri, new Pulls(cri, credentials, directory, true), InstantSource.system());
+    work = new ImagePuller(cri, new Pulls(cri, credentials, directory, true), InstantSource.system());
   }
 
   @AfterEach

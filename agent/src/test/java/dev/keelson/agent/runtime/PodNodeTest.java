@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.cgroup.PodCgroups;
-import dev.keelson.agent.device.Devices;
-import dev.keelson.agent.device.Drivers;
+import dev.keelson.agent.device.DraClaims;
+import dev.keelson.agent.device.DraDrivers;
 import dev.keelson.agent.device.plugin.Allocations;
 import dev.keelson.agent.device.plugin.DevicePlugins;
 import dev.keelson.agent.fencing.FencingFailure;
@@ -29,7 +29,7 @@ import dev.keelson.agent.runtime.container.RuntimeSettings;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.StatusResponse;
-import dev.keelson.agent.runtime.gc.KeptContainer;
+import dev.keelson.agent.runtime.gc.ContainerInfo;
 import dev.keelson.agent.server.NodePods;
 import dev.keelson.agent.volume.Volumes;
 import dev.keelson.orchestrator.client.ResourceType;
@@ -92,7 +92,7 @@ final class PodNodeTest {
 
   private PodCgroups cgroups;
   private Volumes volumes;
-  private Devices devices;
+  private DraClaims devices;
   private Allocations allocations;
   private FakeApi shelf;
 
@@ -108,9 +108,9 @@ final class PodNodeTest {
     cgroups = PodCgroups.open(directory.resolve("proc"), Map.of("cpu", "2", "memory", "1Gi"), Quantity.ZERO, -1);
     shelf = new FakeApi();
     volumes = Volumes.open(directory.resolve("pods"), shelf, "n1", 1 << 30, clock, new PluginDirectories(directory));
-    devices = new Devices(directory.resolve("devices"), shelf, new Drivers(shelf, "n1", Duration.ZERO));
+    devices = new DraClaims(directory.resolve("devices"), shelf, new DraDrivers(shelf, "n1", Duration.ZERO));
     allocations = new Allocations(directory.resolve("devices/pods"),
-        new DevicePlugins(directory.resolve("devices/resources"), DevicePlugins.Timeouts.USUAL), clock);
+        new DevicePlugins(directory.resolve("devices/resources"), DevicePlugins.Timeouts.DEFAULT), clock);
   }
 
   @AfterEach
@@ -317,7 +317,7 @@ final class PodNodeTest {
       node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
       await(List.of(pod), "Running");
       assertEquals(List.of("a"), new CriContents(cri, directory, "pause", Set::of).containers().stream()
-          .filter(container -> container.imageIds().contains("sha256:1")).map(KeptContainer::name).toList());
+          .filter(container -> container.imageIds().contains("sha256:1")).map(ContainerInfo::name).toList());
     }
   }
 
@@ -389,7 +389,7 @@ final class PodNodeTest {
       try (var node = node(cri)) {
         node.podChanged(Optional.empty(), Optional.of(Pod.of(stays)));
         await(List.of(stays), "Running");
-        node.complete();
+        node.markSynced();
         assertEquals(
             before.stream().filter(each -> each.startsWith("p1/")).toList(), runtime.awaitOnly("p1/", PATIENCE));
       }
@@ -546,7 +546,7 @@ final class PodNodeTest {
         await(List.of(pod), "Running");
       }
       try (var node = node(cri)) {
-        node.complete();
+        node.markSynced();
         assertEquals("", runtime.awaitEmpty(PATIENCE));
         assertEquals(List.of("true"), runtime.awaitCommands(1, PATIENCE));
         assertEquals(List.of(2L, 2L), runtime.graces());
@@ -565,7 +565,7 @@ final class PodNodeTest {
       assertEquals(List.of(true), found.containers().values().stream().map(NodePods.PodContainer::running).toList());
       assertTrue(events.contains("spec.containers{a} Started: Started container a"), events::toString);
 
-      node.refuse("u1", "Evicted", "The node was low on memory.", Duration.ZERO);
+      node.evict("u1", "Evicted", "The node was low on memory.", Duration.ZERO);
       assertEquals(List.of("hang", "true"), runtime.awaitCommands(2, PATIENCE));
       assertEquals(List.of(), runtime.awaitOnly("none", PATIENCE));
     }
@@ -875,7 +875,7 @@ final class PodNodeTest {
       runtime.breakStop(true); // delays the reading of the exit code
       try (var node = node(cri, (_, report) -> statuses.add(report.status().tree()))) {
         node.podChanged(Optional.empty(), Optional.of(Pod.of(reported)));
-        node.complete();
+        node.markSynced();
         var ended = "/containerStatuses/0/state/terminated";
         assertEquals(1, until(statuses, ended).at(ended + "/exitCode").asInt());
         assertEquals("", runtime.awaitEmpty(PATIENCE));

@@ -28,11 +28,11 @@ final class PodTasksTest {
 
   @Test
   void tasks_run_one_after_another_also_after_an_exception() {
-    tasks.then(() -> done.add("first"));
-    tasks.then(() -> {
+    tasks.enqueue(() -> done.add("first"));
+    tasks.enqueue(() -> {
       throw new IllegalStateException("a bug");
     });
-    tasks.then(() -> done.add("last"));
+    tasks.enqueue(() -> done.add("last"));
     assertEquals(1, started.size());
     assertFalse(tasks.isIdle());
     runStarted();
@@ -44,7 +44,7 @@ final class PodTasksTest {
   @Test
   void an_error_makes_the_agent_exit() {
     var error = new NoClassDefFoundError("a missing class");
-    tasks.then(() -> {
+    tasks.enqueue(() -> {
       throw error;
     });
     runStarted();
@@ -53,11 +53,11 @@ final class PodTasksTest {
 
   @Test
   void a_pod_that_comes_and_goes_during_a_slow_task_is_removed_once_and_then_started() {
-    tasks.then(() -> done.add("slow"));
+    tasks.enqueue(() -> done.add("slow"));
     for (int i = 0; i < 1_000; i++) {
       int round = i;
-      tasks.thenRemove(() -> done.add("remove " + round));
-      tasks.then(() -> done.add("create " + round));
+      tasks.enqueueRemoval(() -> done.add("remove " + round));
+      tasks.enqueue(() -> done.add("create " + round));
     }
     runStarted();
     assertEquals(List.of("slow", "remove 0", "create 999"), done);
@@ -65,8 +65,8 @@ final class PodTasksTest {
 
   @Test
   void a_removal_that_has_begun_does_not_replace_a_later_one() {
-    tasks.thenRemove(() -> done.add("first"));
-    tasks.thenRemove(() -> done.add("second"));
+    tasks.enqueueRemoval(() -> done.add("first"));
+    tasks.enqueueRemoval(() -> done.add("second"));
     runStarted();
     assertEquals(List.of("first", "second"), done);
   }

@@ -62,7 +62,7 @@ final class RelistTest {
   @Test
   void what_another_program_has_removed_is_found_by_the_next_complete_list() throws CriFailure {
     cri.sandboxes().remove(sandbox);
-    now = now.plus(Relist.COMPLETE_PERIOD);
+    now = now.plus(Relist.FULL_LIST_PERIOD);
     var stopped = relist.next();
     assertTrue(stopped.container().test(container) && stopped.sandbox().test(sandbox));
   }

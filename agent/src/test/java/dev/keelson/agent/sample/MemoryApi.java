@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ChangeEvent;
 import dev.keelson.orchestrator.client.ChangeStream;
 import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.client.ObjectPage;
+import dev.keelson.orchestrator.client.ListResult;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.object.ObjectKey;
@@ -56,8 +56,8 @@ public final class MemoryApi extends UnsupportedApi {
   }
 
   @Override
-  public synchronized ObjectPage list(ResourceType type, Selection selection) {
-    return new ObjectPage(objects.getOrDefault(type, Map.of()).values().stream().map(ObjectNode::deepCopy).toList(),
+  public synchronized ListResult list(ResourceType type, Selection selection) {
+    return new ListResult(objects.getOrDefault(type, Map.of()).values().stream().map(ObjectNode::deepCopy).toList(),
         Long.toString(changes.size()));
   }
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ChangeStream;
 import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.client.ObjectPage;
+import dev.keelson.orchestrator.client.ListResult;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Selection;
@@ -18,7 +18,7 @@ public class UnsupportedApi implements ApiClient {
   }
 
   @Override
-  public ObjectPage list(ResourceType type, Selection selection) {
+  public ListResult list(ResourceType type, Selection selection) {
     throw new UnsupportedOperationException();
   }
 

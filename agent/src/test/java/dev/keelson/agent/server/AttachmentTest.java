@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.server.NodePods.NodePod;
 import dev.keelson.agent.server.NodePods.PodContainer;
-import dev.keelson.agent.server.stream.StreamProxy.Ends;
+import dev.keelson.agent.server.stream.StreamProxy.StreamOptions;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
 import java.net.URI;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A container whose end the runtime notices late. */
 final class AttachmentTest {
   private static final URI WAY = URI.create("http://127.0.0.1/attach/1");
-  private static final Ends ENDS = new Ends(true, true, true, false);
+  private static final StreamOptions ENDS = new StreamOptions(true, true, true, false);
 
   @TempDir
   private Path directory;

@@ -9,14 +9,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.server.NodePods.NodePod;
 import dev.keelson.agent.server.NodePods.PodContainer;
-import dev.keelson.agent.volume.job.Link;
+import dev.keelson.agent.volume.job.PeerConnection;
 import dev.keelson.agent.volume.job.VolumeService;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.client.liveness.Reachability;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
-import dev.keelson.orchestrator.pki.CertificateForm;
+import dev.keelson.orchestrator.pki.CertificateSpec;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.Issuer;
@@ -25,7 +25,7 @@ import dev.keelson.orchestrator.pki.PkiDirectory;
 import dev.keelson.orchestrator.pki.ServingNames;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.upgrade.LocalUpgrades;
-import dev.keelson.orchestrator.upgrade.Order;
+import dev.keelson.orchestrator.upgrade.UpgradeOrder;
 import dev.keelson.orchestrator.volume.data.Inventory;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobState;
@@ -112,8 +112,8 @@ final class NodeServerTest {
         name -> name.equals("dead") ? Reachability.SILENT : Reachability.UNKNOWN, new EchoVolumes(),
         new UpgradeHandler(LocalUpgrades.ofThisProcess(), new Reviews()), Clock.systemUTC());
     stranger = client(Optional.empty());
-    var form = CertificateForm.client("admin", List.of("system:masters"), Duration.ofDays(1));
-    admin = client(Optional.of(ISSUER.identity(keys.signer().orElseThrow(), form)));
+    var form = CertificateSpec.client("admin", List.of("system:masters"), Duration.ofDays(1));
+    admin = client(Optional.of(ISSUER.issue(keys.signer().orElseThrow(), form)));
   }
 
   @AfterAll
@@ -144,10 +144,10 @@ final class NodeServerTest {
   /** The API server, as far as the node asks it. */
   private final class Reviews implements Transport {
     @Override
-    public Answer send(Request request) {
-      if (request.target().equals(Order.PATH)) {
+    public Response send(Request request) {
+      if (request.target().equals(UpgradeOrder.PATH)) {
         orderReads.incrementAndGet();
-        return new Answer(404, new byte[0]);
+        return new Response(404, new byte[0]);
       }
       var question = json(new String(request.body(), UTF_8));
       var spec = question.path("spec");
@@ -162,11 +162,11 @@ final class NodeServerTest {
         status.put("allowed", spec.path("user").asText().equals("admin")
             || List.of("metrics", "stats").contains(attributes.path("subresource").asText()));
       }
-      return new Answer(201, question.toString().getBytes(UTF_8));
+      return new Response(201, question.toString().getBytes(UTF_8));
     }
 
     @Override
-    public Flow open(Request request) {
+    public StreamingResponse open(Request request) {
       throw new UnsupportedOperationException(request.target());
     }
   }
@@ -250,13 +250,13 @@ final class NodeServerTest {
 
   @Test
   void only_a_server_gets_a_probe_without_an_access_review_and_nothing_else() throws Exception {
-    var form = CertificateForm.client(Machines.SERVER_USER, List.of(), Duration.ofDays(1));
-    try (var apiServer = client(Optional.of(ISSUER.identity(keys.signer().orElseThrow(), form)))) {
+    var form = CertificateSpec.client(Machines.SERVER_USER, List.of(), Duration.ofDays(1));
+    try (var apiServer = client(Optional.of(ISSUER.issue(keys.signer().orElseThrow(), form)))) {
       assertEquals("200 SILENT", ask(apiServer, "/reachability/dead"));
       assertEquals("403", ask(apiServer, "/pods").substring(0, 3));
     }
-    var other = CertificateForm.client("bob", List.of(), Duration.ofDays(1));
-    try (var bob = client(Optional.of(ISSUER.identity(keys.signer().orElseThrow(), other)))) {
+    var other = CertificateSpec.client("bob", List.of(), Duration.ofDays(1));
+    try (var bob = client(Optional.of(ISSUER.issue(keys.signer().orElseThrow(), other)))) {
       assertEquals("403", ask(bob, "/reachability/dead").substring(0, 3));
     }
     assertEquals("401 Unauthorized", ask(stranger, "/reachability/dead"));
@@ -295,7 +295,7 @@ final class NodeServerTest {
     }
 
     @Override
-    public void receive(String transfer, String token, Supplier<Link> accept) throws IOException {
+    public void receive(String transfer, String token, Supplier<PeerConnection> accept) throws IOException {
       throw new IOException(transfer + " with " + token);
     }
   }

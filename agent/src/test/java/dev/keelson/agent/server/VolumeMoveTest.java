@@ -13,10 +13,10 @@ import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.volume.backup.Backups;
 import dev.keelson.agent.volume.backup.PodControl;
 import dev.keelson.agent.volume.files.Mounting;
-import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.agent.volume.home.VolumeHomes;
 import dev.keelson.agent.volume.jail.Jail;
-import dev.keelson.agent.volume.job.Link;
-import dev.keelson.agent.volume.job.Surroundings;
+import dev.keelson.agent.volume.job.JobContext;
+import dev.keelson.agent.volume.job.PeerConnection;
 import dev.keelson.agent.volume.job.VolumeJobs;
 import dev.keelson.base.file.SearchPath;
 import dev.keelson.base.worker.Threads;
@@ -30,8 +30,8 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.volume.data.Inventory;
-import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.JobItem;
 import dev.keelson.orchestrator.volume.data.JobState;
 import dev.keelson.orchestrator.volume.data.NodeCopy;
 import dev.keelson.orchestrator.volume.data.Peer;
@@ -167,8 +167,8 @@ final class VolumeMoveTest {
   void a_mounted_disk_image_moves_without_room_for_two_versions_of_a_file() throws Exception {
     assumeTrue(Files.exists(Path.of("/dev/loop-control")), "needs loop devices");
     sized = true;
-    parts.add(() -> new Mounting(new NativeLinux()).clear(directory));
-    var homes = new Homes(directory.resolve("a/volumes"));
+    parts.add(() -> new Mounting(new NativeLinux()).unmountAll(directory));
+    var homes = new VolumeHomes(directory.resolve("a/volumes"));
     homes.delete(home("a"));
     homes.create(home("a"), 32 << 20, true);
     var writeLarge = "cd mnt/data; head -c 16M /dev/urandom > large\n";
@@ -298,35 +298,35 @@ final class VolumeMoveTest {
     run(source, Job.Kind.SEAL);
     run(target, Job.Kind.RECEIVE);
     var incoming = home("b").resolveSibling(".incoming/v.t").toString();
-    Tools.HERE.run("mount", "-t", type, "-o", options, type, incoming);
+    Tools.HOST.run("mount", "-t", type, "-o", options, type, incoming);
     try {
       fails(source, Job.Kind.SEND_LAST, cause);
     } finally {
-      Tools.HERE.run("umount", "--lazy", incoming);
+      Tools.HOST.run("umount", "--lazy", incoming);
     }
   }
 
   @Test
   void names_that_are_paths_are_refused() {
-    var items = List.of(new Item("../v", 1, false, "", "", List.of()));
+    var items = List.of(new JobItem("../v", 1, false, "", "", List.of()));
     assertThrows(Refusal.class, () -> source.poll(new Job("j", Job.Kind.SEAL, "t", items, Repository.NONE, peer)));
   }
 
   private static Identity identity() {
-    return NodeCredentials.serving(new Issuer(Clock.systemUTC(), new SecureRandom()), "system:node:b",
+    return NodeCredentials.selfSigned(new Issuer(Clock.systemUTC(), new SecureRandom()), "system:node:b",
         new ServingNames(List.of("b"), List.of()), Duration.ofDays(1));
   }
 
   private void serve(HttpCall call) {
     try {
-      new VolumeHandlers(target).answer(call, Route.of(call.path()));
+      new VolumeHandlers(target).handleRequest(call, Route.of(call.path()));
     } catch (Refusal refused) {
       RequestDispatcher.refuse(call, refused.code(), refused.text());
     }
   }
 
   private void enter(Phase phase, String node) {
-    volume = Transfer.begin("t", work, "a", "b", "").in(phase)
+    volume = Transfer.begin("t", work, "a", "b", "").inPhase(phase)
         .annotate(PersistentVolume.of(Yaml.object("""
             metadata: {name: v, annotations: {pv.kubernetes.io/provisioned-by: local.keelson.dev}}
             spec:
@@ -343,12 +343,12 @@ final class VolumeMoveTest {
   }
 
   private String shell(String node, String script) throws Exception {
-    return Tools.HERE.run("sh", "-euc", "cd \"$1\"\n" + script, "sh", home(node).toString());
+    return Tools.HOST.run("sh", "-euc", "cd \"$1\"\n" + script, "sh", home(node).toString());
   }
 
   private Job job(Job.Kind kind) {
-    return new Job("j" + ids.incrementAndGet(), kind, "t", List.of(new Item("v", 32 << 20, sized, "", "", List.of())),
-        Repository.NONE, peer);
+    return new Job("j" + ids.incrementAndGet(), kind, "t",
+        List.of(new JobItem("v", 32 << 20, sized, "", "", List.of())), Repository.NONE, peer);
   }
 
   private void run(VolumeJobs node, Job.Kind... kinds) throws InterruptedException {
@@ -373,7 +373,7 @@ final class VolumeMoveTest {
   }
 
   private VolumeJobs start(String node) throws IOException {
-    var homes = new Homes(directory.resolve(node).resolve("volumes"));
+    var homes = new VolumeHomes(directory.resolve(node).resolve("volumes"));
     var noPods = (PodControl) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {PodControl.class},
         (_, method, _) -> {
           throw new AssertionError("a move called " + method);
@@ -381,7 +381,7 @@ final class VolumeMoveTest {
     var backups = new Backups(
         new Backups.Settings(directory.resolve("state"), 0, Duration.ZERO, Duration.ZERO), homes,
         new Jail(homes.directory()), noPods);
-    return parts.add(VolumeJobs.start(new Surroundings() {
+    return parts.add(VolumeJobs.start(new JobContext() {
       @Override
       public String nodeName() {
         return node;
@@ -403,7 +403,7 @@ final class VolumeMoveTest {
       }
 
       @Override
-      public Link connect(Peer to, String transfer) throws IOException {
+      public PeerConnection connect(Peer to, String transfer) throws IOException {
         return VolumeDialer.connect(to, transfer, authorities);
       }
     }, homes, backups, 100 << 20, Clock.systemUTC()));

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.agent.cgroup.IoStats;
 import dev.keelson.agent.cgroup.Pods;
-import dev.keelson.agent.cgroup.Stalls;
-import dev.keelson.agent.cgroup.Transfers;
+import dev.keelson.agent.cgroup.PressureStalls;
 import dev.keelson.agent.cgroup.Usage;
 import dev.keelson.agent.csi.mount.VolumeStats;
 import dev.keelson.agent.linux.Footprint;
@@ -30,12 +30,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class PagesTest {
   private static final Instant NOW = Instant.parse("2026-11-21T22:00:00Z");
-  private static final Transfers TRANSFERS = new Transfers(1, 2, 3, 4);
+  private static final IoStats TRANSFERS = new IoStats(1, 2, 3, 4);
   private static final String GROUP = "/kubepods/burstable/podweb";
 
   private static Usage usage(long cpuNanos, long memory) {
     return new Usage(cpuNanos, new Usage.Memory(memory, 24, 1, 2, 3, 4, 0, 11), new Usage.Throttling(5, 6, 7), 8, 9,
-        Map.of("io", new Stalls(new Stalls.Share(1.5, 2, 3, 2_500_000), new Stalls.Share(0, 0, 0, 500_000))));
+        Map.of("io", new PressureStalls(new PressureStalls.Share(1.5, 2, 3, 2_500_000),
+            new PressureStalls.Share(0, 0, 0, 500_000))));
   }
 
   private static PodSample pod() {
@@ -51,7 +52,7 @@ final class PagesTest {
 
   @Test
   void autoscalers_find_containers_pods_and_the_node() {
-    var page = ResourcePage.write(NOW, usage(9_000_000_000L, 4_120), 12, List.of(pod()));
+    var page = ResourceMetricsText.write(NOW, usage(9_000_000_000L, 4_120), 12, List.of(pod()));
     var samples = page.lines().filter(line -> !line.startsWith("#")).toList();
     assertEquals(List.of(
         "container_cpu_usage_seconds_total{container=\"c0\",namespace=\"ns\",pod=\"web\"} 1.5 1795298400000",
@@ -69,7 +70,7 @@ final class PagesTest {
 
   @Test
   void dashboards_find_the_names_and_labels_they_ask_for() {
-    var page = CadvisorPage.write(NOW, 2, 1_000, Map.of("/", usage(1, 1)), List.of(pod()));
+    var page = CadvisorMetricsText.write(NOW, 2, 1_000, Map.of("/", usage(1, 1)), List.of(pod()));
     var container = "{container=\"c0\",id=\"" + GROUP + "/a1\",image=\"nginx:1.27\",name=\"a1\",namespace=\"ns\","
         + "pod=\"web\"";
     var sandbox = "{container=\"POD\",id=\"" + GROUP + "/b2\",image=\"\",name=\"b2\",namespace=\"ns\",pod=\"web\"";
@@ -93,7 +94,7 @@ final class PagesTest {
 
   @Test
   void each_family_stands_once_with_all_of_its_samples() {
-    var page = CadvisorPage.write(NOW, 2, 1_000, Map.of("/", usage(1, 1)), List.of(pod(), pod()));
+    var page = CadvisorMetricsText.write(NOW, 2, 1_000, Map.of("/", usage(1, 1)), List.of(pod(), pod()));
     var types = page.lines().filter(line -> line.startsWith("# TYPE")).toList();
     assertEquals(types.size(), new TreeSet<>(types).size());
   }
@@ -105,7 +106,7 @@ final class PagesTest {
     var written = new PodDiskUsage(Map.of("c0", new Footprint(7, 1)), new Footprint(3, 1));
     var volume = new MeasuredVolume("data", Optional.of("claim"),
         new VolumeStats(NOW, Optional.of(new VolumeStats.Amounts(9, 5, 4)), Optional.empty()));
-    var page = new ObjectMapper().readTree(new SummaryPage(new CpuRates(0), NOW, capacities)
+    var page = new ObjectMapper().readTree(new SummaryWriter(new CpuRates(0), NOW, capacities)
         .write(node, List.of(pod()), Map.of("web", written), Map.of("web", List.of(volume))));
     assertEquals(4, page.at("/pods/0/volume/0/usedBytes").asLong());
     assertEquals("claim", page.at("/pods/0/volume/0/pvcRef/name").asText());

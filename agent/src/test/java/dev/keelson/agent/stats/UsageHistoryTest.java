@@ -31,7 +31,7 @@ final class UsageHistoryTest {
   }
 
   private List<String> column(String field) throws IOException {
-    return new ObjectMapper().readTree(history.page()).findValues(field).stream().map(JsonNode::asText).toList();
+    return new ObjectMapper().readTree(history.toJson()).findValues(field).stream().map(JsonNode::asText).toList();
   }
 
   @Test

@@ -49,7 +49,7 @@ final class MountedVolumesTest {
 
   @AfterEach
   void unmount() throws IOException {
-    new Mounting(linux).clear(top);
+    new Mounting(linux).unmountAll(top);
   }
 
   /** As an agent that was started just now. */
@@ -162,7 +162,7 @@ final class MountedVolumesTest {
       volumes.prepare(Pod.of(pod));
       assertEquals(3, mounts().size());
     } finally {
-      Removal.tree(made);
+      Removal.deleteTree(made);
     }
   }
 

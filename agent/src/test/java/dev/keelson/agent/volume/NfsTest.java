@@ -65,7 +65,7 @@ final class NfsTest {
       ProcessHandle.of(Long.parseLong(Files.readString(top.resolve("server.pid")).strip()))
           .ifPresent(ProcessHandle::destroy);
     }
-    mounting.clear(top);
+    mounting.unmountAll(top);
   }
 
   private Nfs nfs(String script, Duration timeout) throws IOException {
@@ -144,8 +144,8 @@ final class NfsTest {
       nfs.prepare(directory, Pod.of(object), Volume.of(object.at("/spec/volumes/0")));
       nfs.prepareClaim(directory, Pod.of(object), Volume.of(claim), PersistentVolume.of(bound));
       assertTrue(nfs.isMounted(directory, Volume.of(claim)));
-      assertEquals("s:/e\n", Files.readString(nfs.place(directory, Volume.of(claim)).resolve("source")));
-      mounting.clear(pod);
+      assertEquals("s:/e\n", Files.readString(nfs.volumePath(directory, Volume.of(claim)).resolve("source")));
+      mounting.unmountAll(pod);
     }
   }
 
@@ -154,7 +154,7 @@ final class NfsTest {
     var nfs = nfs("exec sleep 120", Duration.ofMinutes(2));
     var mount = Thread.startVirtualThread(() -> failure(nfs, EXPORT));
     do {
-      nfs.abandon(new PodDirectory(pod));
+      nfs.cancelMounts(new PodDirectory(pod));
     } while (!mount.join(Duration.ofMillis(10)));
   }
 
@@ -169,7 +169,7 @@ final class NfsTest {
   void a_dead_server_blocks_neither_statistics_nor_deletion_and_gets_one_thread() throws Exception {
     mountDeadServer();
     assertEquals(3, FileTree.footprint(pod).files());
-    assertEquals(List.of(Path.of("/")), mounting.directoriesShownIn(pod));
+    assertEquals(List.of(Path.of("/")), mounting.mountedDirectories(pod));
     assertTrue(mounting.isRemote(target) && !mounting.isRemote(pod));
     var known = List.of(FakeApi.json("{'metadata': {'uid': 'u1'}, 'spec': {'volumes': [{'name': 'v', 'nfs': {}}]}}"));
     assertEquals(Map.of(), new NfsStatistics(top, new Nfs(mounting), linux, InstantSource.system())

@@ -143,10 +143,10 @@ final class VolumesTest {
     var place = stage.place(pod);
     OddTrees.fill(place.resolve("a"), 900 << 10);
     assertEquals(9, stage.volumes.footprint("u1").bytes() / (100 << 10));
-    assertEquals(Optional.empty(), stage.volumes.excess(Pod.of(pod)));
+    assertEquals(Optional.empty(), stage.volumes.sizeLimitViolation(Pod.of(pod)));
     OddTrees.fill(OddTrees.named(place, "caf%E9"), 200 << 10);
     assertEquals(Optional.of("Usage of EmptyDir volume \"v\" exceeds the limit \"1Mi\". "),
-        stage.volumes.excess(Pod.of(pod)));
+        stage.volumes.sizeLimitViolation(Pod.of(pod)));
     assertEquals(Footprint.NONE, stage.volumes.footprint("nobody"));
   }
 

@@ -36,7 +36,7 @@ record Boot(Identity identity, ReplicaSettings.Start start) {
       if (settings.cluster().registers()) {
         LOG.warn("discovery token is ignored since cluster already initialized; valid logs are found");
       }
-      return new Boot(known.get(), settings.cluster().forced() || directory.isLeavingOthers() ? Start.ALONE
+      return new Boot(known.get(), settings.cluster().forced() || directory.isForcingNewCluster() ? Start.ALONE
           : known.get().joined() ? Start.JOINS : Start.FOUNDS);
     }
     requireWholeDatabase(settings, directory);
@@ -46,10 +46,10 @@ record Boot(Identity identity, ReplicaSettings.Start start) {
         throw new DirectoryException("discovery URL should not be set when joining existing initial cluster: list its"
             + " members in --initial-cluster");
       }
-      return new Boot(join(described(settings), directory, tls), Start.JOINS);
+      return new Boot(join(resolveBootstrap(settings), directory, tls), Start.JOINS);
     }
-    Identity chosen = (alone ? listed(settings).alone() : described(settings)).identity();
-    directory.remember(chosen);
+    Identity chosen = (alone ? staticBootstrap(settings).alone() : resolveBootstrap(settings)).identity();
+    directory.writeIdentity(chosen);
     return new Boot(chosen, Start.FOUNDS);
   }
 
@@ -69,30 +69,30 @@ record Boot(Identity identity, ReplicaSettings.Start start) {
     }
   }
 
-  private static Identity join(Bootstrap described, DataDirectory directory, Optional<PortTls> tls)
+  private static Identity join(Bootstrap resolveBootstrap, DataDirectory directory, Optional<PortTls> tls)
       throws DirectoryException {
-    var found = RunningCluster.ask(described.otherPeerUrls(), tls.map(members -> members));
-    Identity chosen = described.joining(found.clusterId(), found.members());
-    directory.remember(chosen);
+    var found = RunningCluster.fetch(resolveBootstrap.otherPeerUrls(), tls.map(members -> members));
+    Identity chosen = resolveBootstrap.identityIn(found.clusterId(), found.members());
+    directory.writeIdentity(chosen);
     return chosen;
   }
 
-  private static Bootstrap described(Settings settings) throws DirectoryException {
+  private static Bootstrap resolveBootstrap(Settings settings) throws DirectoryException {
     ClusterSettings cluster = settings.cluster();
     if (cluster.registry().isPresent()) {
-      return listed(settings).registered(cluster.registry().get().url(), cluster.registry().get().proxy());
+      return staticBootstrap(settings).register(cluster.registry().get().url(), cluster.registry().get().proxy());
     }
     if (cluster.discoveryCluster().isPresent()) {
-      return listed(settings).registered(cluster.discoveryCluster().get());
+      return staticBootstrap(settings).register(cluster.discoveryCluster().get());
     }
     return cluster.discovery().isPresent()
-        ? Bootstrap.discovered(
+        ? Bootstrap.fromSrvRecords(
             settings.member().name(), cluster.peerUrls(), cluster.discovery().get(), cluster.token())
-        : listed(settings);
+        : staticBootstrap(settings);
   }
 
   /** Returns the members listed in {@code --initial-cluster}, or only this member if the flag is not set. */
-  private static Bootstrap listed(Settings settings) {
+  private static Bootstrap staticBootstrap(Settings settings) {
     ClusterSettings cluster = settings.cluster();
     return new Bootstrap(
         settings.member().name(), cluster.peerUrls(), cluster.initial().peerUrls(), cluster.token());

@@ -12,30 +12,30 @@ import org.slf4j.LoggerFactory;
 final class ExitCauses implements FaultHandler, LeadershipListener {
   private static final Logger LOG = LoggerFactory.getLogger(ExitCauses.class);
 
-  static final String EXPELLED = "the member has been permanently removed from the cluster";
+  static final String REMOVED = "the member has been permanently removed from the cluster";
 
-  private final CompletableFuture<Ending> first = new CompletableFuture<>();
+  private final CompletableFuture<Exit> first = new CompletableFuture<>();
 
-  sealed interface Ending {
-    record Fault(String what, Throwable cause) implements Ending {
-      String sentence() {
+  sealed interface Exit {
+    record Fault(String what, Throwable cause) implements Exit {
+      String message() {
         return what + ": " + cause.getMessage();
       }
     }
 
     /** This member was removed from the cluster, which is not a failure. */
-    record Expelled() implements Ending {}
+    record Expelled() implements Exit {}
   }
 
   @Override
   public void fault(String what, Throwable cause) {
     LOG.error("stopping this member after a fatal error: {}", what, cause);
-    first.complete(new Ending.Fault(what, cause));
+    first.complete(new Exit.Fault(what, cause));
   }
 
   @Override
-  public void expelled() {
-    first.complete(new Ending.Expelled());
+  public void removedFromCluster() {
+    first.complete(new Exit.Expelled());
   }
 
   @Override
@@ -46,24 +46,24 @@ final class ExitCauses implements FaultHandler, LeadershipListener {
 
   /** Reports fatal errors to embedding programs that have no messages of their own for a member's exit. */
   void onFault(BiConsumer<String, Throwable> fault) {
-    var _ = first.thenAccept(ending -> {
-      switch (ending) {
-        case Ending.Fault(String what, Throwable cause) -> fault.accept(what, cause);
-        case Ending.Expelled _ -> fault.accept("this member was removed", new IllegalStateException(EXPELLED));
+    var _ = first.thenAccept(exit -> {
+      switch (exit) {
+        case Exit.Fault(String what, Throwable cause) -> fault.accept(what, cause);
+        case Exit.Expelled _ -> fault.accept("this member was removed", new IllegalStateException(REMOVED));
       }
     });
   }
 
   /** Completes with the first reason to exit, for a start that would otherwise go on waiting. */
   CompletableFuture<IOException> asFailure() {
-    return first.thenApply(ending -> switch (ending) {
-      case Ending.Fault fault -> new IOException(fault.sentence(), fault.cause());
-      case Ending.Expelled _ -> new IOException(EXPELLED);
+    return first.thenApply(exit -> switch (exit) {
+      case Exit.Fault fault -> new IOException(fault.message(), fault.cause());
+      case Exit.Expelled _ -> new IOException(REMOVED);
     });
   }
 
   /** Waits for the first reason to exit. */
-  Ending await() {
+  Exit await() {
     return first.join();
   }
 }

@@ -29,7 +29,7 @@ final class LeadershipListeners implements LeadershipListener {
   }
 
   @Override
-  public void expelled() {
-    listeners.forEach(LeadershipListener::expelled);
+  public void removedFromCluster() {
+    listeners.forEach(LeadershipListener::removedFromCluster);
   }
 }

@@ -4,7 +4,7 @@ import dev.keelson.api.etcd.call.Limits;
 import dev.keelson.api.etcd.config.ClientSettings;
 import dev.keelson.api.etcd.config.TcpAddress;
 import dev.keelson.api.etcd.config.UnixSocket;
-import dev.keelson.api.etcd.ops.Operations;
+import dev.keelson.api.etcd.ops.OpsEndpoints;
 import dev.keelson.api.etcd.page.BrowserRules;
 import dev.keelson.api.etcd.tls.PortTls;
 import dev.keelson.serving.grpc.CallMetrics;
@@ -27,32 +27,32 @@ import java.util.stream.Stream;
 
 /** Opens the ports for clients, and separate ones for metrics if configured. */
 record Listeners(
-    ClientSettings client, Optional<PortTls> tls, Operations operations, Executor readers, Closer parts) {
+    ClientSettings client, Optional<PortTls> tls, OpsEndpoints operations, Executor readers, Closer parts) {
   /** The time that running calls get to finish. The whole shutdown may take two seconds. */
   private static final Duration GRACE = Duration.ofMillis(400);
 
-  HttpServer forClients(List<ServerServiceDefinition> services, Map<String, HttpHandler> apis, BrowserRules web)
+  HttpServer openClientPorts(List<ServerServiceDefinition> services, Map<String, HttpHandler> apis, BrowserRules web)
       throws IOException {
-    return closing(HttpServer.open(
+    return closeAtShutdown(HttpServer.open(
         listenAddresses(client.places(), client.sockets().clients()), services,
-        operations.clientPages(apis, web),
+        operations.clientHandler(apis, web),
         limits(HttpServerLimits.DEFAULT.loops()), operations.calls(), readers));
   }
 
   /** Opens the metrics ports. One event loop is enough for scrapers and probes. */
-  void forMetrics() throws IOException {
+  void openMetricsPorts() throws IOException {
     List<ListenAddress> listenAddresses = listenAddresses(client.metricsPlaces(), client.sockets().metrics());
     if (!listenAddresses.isEmpty()) {
-      closing(HttpServer.open(listenAddresses, List.of(), operations.monitoringPages(),
+      closeAtShutdown(HttpServer.open(listenAddresses, List.of(), operations.monitoringHandler(),
           limits(1), CallMetrics.NONE, readers));
     }
   }
 
   /** As with etcd, one address may have a URL with TLS and one without. */
-  private List<ListenAddress> listenAddresses(List<TcpAddress> places, List<UnixSocket> sockets) {
+  private List<ListenAddress> listenAddresses(List<TcpAddress> addresses, List<UnixSocket> sockets) {
     var listenAddresses = new LinkedHashMap<SocketAddress, ListenAddress>();
     Stream.concat(
-        places.stream().map(place -> listenAddress(place.address(), place.secure())),
+        addresses.stream().map(tcp -> listenAddress(tcp.address(), tcp.secure())),
         sockets.stream().map(socket -> listenAddress(UnixDomainSocketAddress.of(socket.file()), socket.secure())))
         .forEach(one -> listenAddresses.merge(one.address(), one, ListenAddress::and));
     return List.copyOf(listenAddresses.values());
@@ -62,7 +62,7 @@ record Listeners(
     return secure ? ListenAddress.secure(address, tls.orElseThrow()) : ListenAddress.plain(address);
   }
 
-  private HttpServer closing(HttpServer server) {
+  private HttpServer closeAtShutdown(HttpServer server) {
     parts.add((AutoCloseable) () -> server.close(GRACE));
     return server;
   }

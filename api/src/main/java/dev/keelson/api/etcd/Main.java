@@ -43,14 +43,14 @@ public final class Main {
   }
 
   private static int gateway(List<String> words) throws ConfigException, InterruptedException {
-    if (Settings.read(List.of(), Map.of()) instanceof Settings.Request.Start(Settings usual)) {
-      Logs.start(usual.log().level(), usual.log().outputs(), usual.log().json());
+    if (Settings.read(List.of(), Map.of()) instanceof Settings.Request.Start(Settings defaults)) {
+      Logs.start(defaults.log().level(), defaults.log().outputs(), defaults.log().json());
     }
     return GatewayCommand.run(words);
   }
 
   private static void announceProxy() {
-    new Supervisor(System.getenv()).ready();
+    new Supervisor(System.getenv()).notifyReady();
   }
 
   private static void serve(Settings settings, List<String> arguments) {
@@ -68,9 +68,9 @@ public final class Main {
     var shown = new ArrayList<String>();
     boolean secret = false;
     for (String word : arguments) {
-      boolean names = word.startsWith("-") && (word.contains("password") || word.contains("discovery-user"));
-      shown.add(names ? word.replaceFirst("=.*", "=***") : secret ? "***" : word);
-      secret = names && !word.contains("=");
+      boolean isSecretFlag = word.startsWith("-") && (word.contains("password") || word.contains("discovery-user"));
+      shown.add(isSecretFlag ? word.replaceFirst("=.*", "=***") : secret ? "***" : word);
+      secret = isSecretFlag && !word.contains("=");
     }
     return shown;
   }

@@ -2,7 +2,7 @@ package dev.keelson.api.etcd;
 
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.local.MemberReports;
-import dev.keelson.raft.wire.PageClient;
+import dev.keelson.raft.wire.PeerHttpClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.Optional;
 public record PeerRequests(Settings settings) {
   /** Returns the response body, or empty if the member does not serve the path. Blocks. */
   public Optional<String> post(String peerUrl, String path, Duration timeout) throws IOException {
-    var response = PageClient.post(peerUrl, path, SecurePorts.open(settings).peers().map(tls -> tls), timeout)
+    var response = PeerHttpClient.post(peerUrl, path, SecurePorts.open(settings).peers().map(tls -> tls), timeout)
         .split("\r\n\r\n", 2);
     if (response.length < 2) {
       throw new IOException("the connection was closed");

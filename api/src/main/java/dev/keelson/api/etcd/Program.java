@@ -6,9 +6,9 @@ import dev.keelson.base.Causes;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.base.worker.Threads;
 import dev.keelson.serving.http.server.ListenAddress;
+import dev.keelson.serving.lifecycle.AotClassInitializer;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.lifecycle.StopSignal;
-import dev.keelson.serving.lifecycle.TrainedClasses;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -25,14 +25,14 @@ final class Program {
   private static final Logger LOG = LoggerFactory.getLogger(Program.class);
 
   /** Bounds the shutdown, since the supervisor is waiting. Acknowledged writes are on disk in any case. */
-  private static final Duration STOP_MAX = Duration.ofMillis(1_800);
+  private static final Duration STOP_TIMEOUT = Duration.ofMillis(1_800);
 
-  private static final int FAILED = 1;
-  private static final int LEFT = 0;
+  private static final int EXIT_FAILURE = 1;
+  private static final int EXIT_REMOVED = 0;
 
   private final Settings settings;
   private final ExitCauses exitCauses = new ExitCauses();
-  private final Closer parts = new Closer();
+  private final Closer closer = new Closer();
   private final Supervisor supervisor = new Supervisor(System.getenv());
 
   Program(Settings settings) {
@@ -48,13 +48,13 @@ final class Program {
       fail(Causes.of(refused));
     }
     switch (exitCauses.await()) {
-      case ExitCauses.Ending.Fault fault -> fail(fault.sentence());
-      case ExitCauses.Ending.Expelled _ -> leave();
+      case ExitCauses.Exit.Fault fault -> fail(fault.message());
+      case ExitCauses.Exit.Expelled _ -> exitAsRemoved();
     }
   }
 
   private void start() throws DirectoryException, IOException {
-    RunningMember member = parts.add(RunningMember.start(settings, exitCauses));
+    RunningMember member = closer.add(RunningMember.start(settings, exitCauses));
     var _ = member.ready().thenRun(() -> announce(member));
   }
 
@@ -68,8 +68,8 @@ final class Program {
         announce(listener.address(), "serving client traffic securely");
       }
     }
-    supervisor.ready();
-    TrainedClasses.initializeInBackground(SystemTime.CLOCK::monotonicNanos);
+    supervisor.notifyReady();
+    AotClassInitializer.initializeInBackground(SystemTime.CLOCK::monotonicNanos);
   }
 
   private static void announce(SocketAddress address, String what) {
@@ -80,18 +80,18 @@ final class Program {
   }
 
   /** Exits with code 0, as a removed etcd member does. */
-  private static void leave() {
-    LOG.error(ExitCauses.EXPELLED);
+  private static void exitAsRemoved() {
+    LOG.error(ExitCauses.REMOVED);
     LOG.warn("data-dir used by this member must be removed");
-    System.exit(LEFT);
+    System.exit(EXIT_REMOVED);
   }
 
   private static void fail(String sentence) {
     LOG.atError().log(sentence);
-    System.exit(FAILED);
+    System.exit(EXIT_FAILURE);
   }
 
-  private LoggingEventBuilder own(LoggingEventBuilder line) {
+  private LoggingEventBuilder withMemberFields(LoggingEventBuilder line) {
     return line.addKeyValue("name", settings.member().name())
         .addKeyValue("data-dir", settings.member().dataDirectory())
         .addKeyValue("advertise-peer-urls", settings.cluster().peerUrls())
@@ -102,15 +102,15 @@ final class Program {
   private void stop() {
     StopSignal.received().ifPresent(
         signal -> LOG.atInfo().addKeyValue("signal", signal.text()).log("received signal; shutting down"));
-    own(LOG.atInfo()).log("closing etcd server");
-    Thread closing = Threads.startPlatform("close", parts::close);
+    withMemberFields(LOG.atInfo()).log("closing etcd server");
+    Thread closing = Threads.startPlatform("close", closer::close);
     try {
-      if (!closing.join(STOP_MAX)) {
+      if (!closing.join(STOP_TIMEOUT)) {
         LOG.info("exiting before all files are closed; acknowledged writes are on disk");
       }
-      own(LOG.atInfo()).log("closed etcd server"); // scripts wait for this line
-      supervisor.ended();
-    } catch (InterruptedException hurried) {
+      withMemberFields(LOG.atInfo()).log("closed etcd server"); // scripts wait for this line
+      supervisor.exitWithStopSignal();
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }

@@ -30,11 +30,11 @@ import org.slf4j.LoggerFactory;
 public final class RunningMember implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningMember.class);
 
-  private final Closer parts;
+  private final Closer closer;
   private final Server server;
 
-  private RunningMember(Closer parts, Server server) {
-    this.parts = parts;
+  private RunningMember(Closer closer, Server server) {
+    this.closer = closer;
     this.server = server;
   }
 
@@ -67,18 +67,18 @@ public final class RunningMember implements AutoCloseable {
   private static RunningMember open(Settings settings, Reservation reservation, ExitCauses exitCauses)
       throws DirectoryException, IOException {
     ThreadPriority.lowerCompiler();
-    var parts = new Closer();
+    var closer = new Closer();
     try {
-      return start(settings, reservation, exitCauses, parts);
+      return start(settings, reservation, exitCauses, closer);
     } catch (DirectoryException | IOException | RuntimeException refused) {
-      parts.close();
+      closer.close();
       throw refused;
     }
   }
 
-  private static RunningMember start(Settings settings, Reservation reservation, ExitCauses exitCauses, Closer parts)
+  private static RunningMember start(Settings settings, Reservation reservation, ExitCauses exitCauses, Closer closer)
       throws DirectoryException, IOException {
-    DataDirectory directory = parts.add(DataDirectory.open(settings.member().dataDirectory()));
+    DataDirectory directory = closer.add(DataDirectory.open(settings.member().dataDirectory()));
     SecurePorts secure = SecurePorts.open(settings);
     Boot boot = Boot.of(settings, directory, secure.peers());
     Identity identity = boot.identity();
@@ -90,7 +90,7 @@ public final class RunningMember implements AutoCloseable {
         .addKeyValue("initial-advertise-peer-urls", settings.cluster().peerUrls())
         .addKeyValue("advertise-client-urls", settings.cluster().clientUrls())
         .log("starting an etcd server");
-    Server server = new Wiring(settings, directory, boot, secure, exitCauses, parts, reservation).start();
+    Server server = new Wiring(settings, directory, boot, secure, exitCauses, closer, reservation).start();
     LOG.atInfo()
         .addKeyValue("local-member-id", Long.toHexString(identity.memberId()))
         .addKeyValue("initial-advertise-peer-urls", settings.cluster().peerUrls())
@@ -100,16 +100,16 @@ public final class RunningMember implements AutoCloseable {
         .addKeyValue("listen-client-urls", urls(settings.client().places()))
         .addKeyValue("listen-metrics-urls", urls(settings.client().metricsPlaces()))
         .log("now serving peer/client/metrics");
-    return new RunningMember(parts, server);
+    return new RunningMember(closer, server);
   }
 
   /** Whether the cause of a fault is that the cluster has removed this member. */
   public static boolean isRemoval(Throwable cause) {
-    return ExitCauses.EXPELLED.equals(cause.getMessage());
+    return ExitCauses.REMOVED.equals(cause.getMessage());
   }
 
-  private static List<String> urls(List<TcpAddress> places) {
-    return places.stream().map(TcpAddress::url).toList();
+  private static List<String> urls(List<TcpAddress> addresses) {
+    return addresses.stream().map(TcpAddress::url).toList();
   }
 
   public LocalKv kv() {
@@ -155,6 +155,6 @@ public final class RunningMember implements AutoCloseable {
   /** Stops the member, waiting up to about two seconds for running work. Idempotent. */
   @Override
   public void close() {
-    parts.close();
+    closer.close();
   }
 }

@@ -23,23 +23,24 @@ record SecurePorts(Optional<PortTls> clients, Optional<PortTls> peers) {
   static SecurePorts open(Settings settings) throws IOException {
     Instant now = SystemTime.CLOCK.instant();
     MemberSettings member = settings.member();
-    Path made = member.dataDirectory().resolve(FIXTURES);
+    Path certDirectory = member.dataDirectory().resolve(FIXTURES);
     ClientSettings client = settings.client();
     List<TcpAddress> forClients = Stream.concat(client.places().stream(), client.metricsPlaces().stream()).toList();
     ClientSettings.Sockets sockets = client.sockets();
     return new SecurePorts(
-        open(client.tls(), made.resolve("client"), forClients,
+        open(client.tls(), certDirectory.resolve("client"), forClients,
             Stream.concat(sockets.clients().stream(), sockets.metrics().stream()).toList(), now),
-        open(member.peerTls(), made.resolve("peer"), member.peerPlaces(), member.peerSockets(), now));
+        open(member.peerTls(), certDirectory.resolve("peer"), member.peerPlaces(), member.peerSockets(), now));
   }
 
   private static Optional<PortTls> open(
-      TlsSettings tls, Path made, List<TcpAddress> places, List<UnixSocket> sockets, Instant now) throws IOException {
-    if (places.stream().noneMatch(TcpAddress::secure) && sockets.stream().noneMatch(UnixSocket::secure)) {
+      TlsSettings tls, Path certDirectory, List<TcpAddress> addresses, List<UnixSocket> sockets, Instant now)
+      throws IOException {
+    if (addresses.stream().noneMatch(TcpAddress::secure) && sockets.stream().noneMatch(UnixSocket::secure)) {
       return Optional.empty();
     }
     var hosts = Stream.concat(
-        places.stream().map(place -> place.address().getHostString()), sockets.stream().map(_ -> "localhost"));
-    return Optional.of(PortTls.open(tls, made, hosts.distinct().toList(), now));
+        addresses.stream().map(tcp -> tcp.address().getHostString()), sockets.stream().map(_ -> "localhost"));
+    return Optional.of(PortTls.open(tls, certDirectory, hosts.distinct().toList(), now));
   }
 }

@@ -5,7 +5,7 @@ import dev.keelson.api.etcd.cluster.ClusterFormat;
 import dev.keelson.api.etcd.local.LocalKv;
 import dev.keelson.api.etcd.local.LocalMembers;
 import dev.keelson.api.etcd.local.MemberReports;
-import dev.keelson.api.etcd.ops.Operations;
+import dev.keelson.api.etcd.ops.OpsEndpoints;
 import dev.keelson.serving.http.server.HttpServer;
 import dev.keelson.serving.http.server.ListenAddress;
 import java.net.InetSocketAddress;
@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
  */
 record Server(
     HttpServer server, LocalKv kv, LocalMembers members, MemberReports reports, ClusterFormat format,
-    StoreRoutes routes, Operations operations, CompletableFuture<Void> ready) {
+    StoreRoutes routes, OpsEndpoints operations, CompletableFuture<Void> ready) {
   List<ListenAddress> clientListeners() {
     return server.listenAddresses();
   }

@@ -48,10 +48,10 @@ final class Services implements AutoCloseable {
   private final HealthService health = new HealthService();
 
   /** The objects that follow the replicated state and that services use. */
-  record Followers(WatchHub hub, LeaseKeeper leases, ClusterVersion version) {}
+  record StateListeners(WatchHub hub, LeaseKeeper leases, ClusterVersion version) {}
 
   Services(
-      Settings settings, Backend backend, MemberChanges changes, Followers followers, CallChecks callChecks,
+      Settings settings, Backend backend, MemberChanges changes, StateListeners followers, CallChecks callChecks,
       Path directory, Loop upkeep)
       throws IOException {
     Duration electionTimeout = settings.member().timing().electionTimeout();
@@ -61,8 +61,8 @@ final class Services implements AutoCloseable {
     var quota = new Quota(settings.client().quotaBytes());
     var alarm = new Alarm(backend.headers().memberId(), Alarm.Kind.NOSPACE);
     this.meter = new SpaceMeter(store::sizeBytes, disks(directory, settings.member().logDirectory()), upkeep);
-    this.disk = new DiskWatch(upkeep, backend.replica(), alarm, () -> holds(store, alarm), directory, timeout);
-    var guard = new SpaceGuard(quota, meter, SpaceGuard.dataBytes(store), () -> holds(store, alarm),
+    this.disk = new DiskWatch(upkeep, backend.replica(), alarm, () -> isRaised(store, alarm), directory, timeout);
+    var guard = new SpaceGuard(quota, meter, SpaceGuard.dataBytes(store), () -> isRaised(store, alarm),
         () -> backend.replica().participation() == Participation.NEEDED, disk::raise);
     BooleanSupplier leaderKnown = () -> backend.replica().status().leaderId() != 0;
     var leaderLoss = new LeaderLoss(upkeep, leaderKnown, electionTimeout);
@@ -80,9 +80,9 @@ final class Services implements AutoCloseable {
         ClusterService.define(backend, changes),
         callChecks.auth().service(),
         health.bindService()));
-    var parts = InProcessCalls.uncounted(primary);
+    var inProcess = InProcessCalls.withoutMetrics(primary);
     this.all = callChecks.withRemoteChecks(
-        Stream.concat(primary.stream(), Stream.of(LockService.define(parts), ElectionService.define(parts))),
+        Stream.concat(primary.stream(), Stream.of(LockService.define(inProcess), ElectionService.define(inProcess))),
         leaderKnown);
   }
 
@@ -92,7 +92,7 @@ final class Services implements AutoCloseable {
         : List.of(Files.getFileStore(directory), Files.getFileStore(Path.of(logDirectory)));
   }
 
-  private static boolean holds(Store store, Alarm alarm) {
+  private static boolean isRaised(Store store, Alarm alarm) {
     try (View view = store.view()) {
       return view.alarms().contains(alarm);
     }
@@ -111,7 +111,7 @@ final class Services implements AutoCloseable {
   }
 
   void start() {
-    meter.start(disk::turn);
+    meter.start(disk::onMeasurement);
   }
 
   /** Reports "not serving" to health watchers before their connections are closed. */

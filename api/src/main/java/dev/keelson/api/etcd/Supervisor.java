@@ -12,7 +12,7 @@ public record Supervisor(Map<String, String> environment) {
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
   /** Notifies systemd of readiness, which units of {@code Type=notify} wait for. */
-  public void ready() {
+  public void notifyReady() {
     String socket = environment.getOrDefault("NOTIFY_SOCKET", "");
     if (!socket.isEmpty()) {
       Threads.startPlatform("notify", () -> {
@@ -27,9 +27,9 @@ public record Supervisor(Map<String, String> environment) {
    * Ends the process with the signal that stopped it. Otherwise its parent would see an exit code, which systemd takes
    * for a failure, and a shell would continue its loop. Returns if there was no signal.
    */
-  void ended() {
+  void exitWithStopSignal() {
     if (!environment.containsKey("KEELSON_AOT_TRAINING")) { // Java writes its AOT training data only on a normal exit
-      StopSignal.received().ifPresent(signal -> Libc.endBy(signal.number()));
+      StopSignal.received().ifPresent(signal -> Libc.exitWithSignal(signal.number()));
     }
   }
 }

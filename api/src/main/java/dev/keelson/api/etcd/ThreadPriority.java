@@ -15,7 +15,7 @@ final class ThreadPriority {
   private static final String OPTIMIZING_COMPILER = "C2 CompilerThre";
 
   /** The increase of the nice value. Competing with a busy thread, the compiler then gets a tenth of a core. */
-  private static final int STEPS = 10;
+  private static final int NICE_INCREMENT = 10;
 
   private static final Path THREADS = Path.of("/proc/self/task");
 
@@ -37,7 +37,7 @@ final class ThreadPriority {
     try (var threads = Files.newDirectoryStream(THREADS)) {
       for (Path thread : threads) {
         if (name.equals(name(thread))) {
-          Libc.lowerPriority(Integer.parseInt(thread.getFileName().toString()), STEPS);
+          Libc.lowerPriority(Integer.parseInt(thread.getFileName().toString()), NICE_INCREMENT);
         }
       }
     } catch (IOException unreadable) {

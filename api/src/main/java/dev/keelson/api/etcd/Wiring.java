@@ -35,16 +35,16 @@ import dev.keelson.api.etcd.lease.LeaseSettings;
 import dev.keelson.api.etcd.local.LocalMembers;
 import dev.keelson.api.etcd.local.MemberReports;
 import dev.keelson.api.etcd.member.DataDirectory;
+import dev.keelson.api.etcd.member.ForceNewCluster;
 import dev.keelson.api.etcd.member.FormatMark;
 import dev.keelson.api.etcd.member.Identity;
 import dev.keelson.api.etcd.member.Publisher;
-import dev.keelson.api.etcd.member.SoleMember;
 import dev.keelson.api.etcd.metrics.WorkMetrics;
-import dev.keelson.api.etcd.ops.Operations;
+import dev.keelson.api.etcd.ops.OpsEndpoints;
 import dev.keelson.api.etcd.page.BrowserRules;
-import dev.keelson.api.etcd.page.Texts;
+import dev.keelson.api.etcd.page.TextResponses;
 import dev.keelson.api.etcd.quota.Quota;
-import dev.keelson.api.etcd.takeover.Takeover;
+import dev.keelson.api.etcd.takeover.EtcdImport;
 import dev.keelson.api.etcd.tree.TreeListeners;
 import dev.keelson.api.etcd.tree.TreeService;
 import dev.keelson.api.etcd.tree.TtlSweeper;
@@ -52,9 +52,9 @@ import dev.keelson.api.etcd.v2.V2Api;
 import dev.keelson.api.etcd.v2.auth.AuthTree;
 import dev.keelson.api.etcd.v2.members.MembersForPeers;
 import dev.keelson.api.etcd.v2.stats.LeaderTracker;
-import dev.keelson.api.etcd.v2.stats.StatsPages;
+import dev.keelson.api.etcd.v2.stats.StatsEndpoints;
 import dev.keelson.base.time.SystemTime;
-import dev.keelson.raft.PeerPages;
+import dev.keelson.raft.PeerHttpHandler;
 import dev.keelson.raft.Replica;
 import dev.keelson.raft.ReplicaDependencies;
 import dev.keelson.raft.ReplicaSettings;
@@ -98,10 +98,10 @@ final class Wiring {
   private final Settings settings;
   private final DataDirectory directory;
   private final Identity identity;
-  private final ReplicaSettings.Start begin;
+  private final ReplicaSettings.Start startMode;
   private final SecurePorts secure;
   private final ExitCauses exitCauses;
-  private final Closer parts;
+  private final Closer closer;
   private final Reservation reservation;
   private final MemberReports reports;
   private final SystemTime time = SystemTime.CLOCK;
@@ -111,20 +111,20 @@ final class Wiring {
 
   Wiring(
       Settings settings, DataDirectory directory, Boot boot, SecurePorts secure, ExitCauses exitCauses,
-      Closer parts, Reservation reservation) {
+      Closer closer, Reservation reservation) {
     this.settings = settings;
     this.directory = directory;
     this.identity = boot.identity();
-    this.begin = boot.start();
+    this.startMode = boot.start();
     this.secure = secure;
     this.exitCauses = exitCauses;
-    this.parts = parts;
+    this.closer = closer;
     this.reservation = reservation;
     this.reports = new MemberReports(secure.peers().map(tls -> tls));
   }
 
   Server start() throws IOException {
-    Readers readers = parts.add(new Readers("reader", Limits.READER_THREADS));
+    Readers readers = closer.add(new Readers("reader", Limits.READER_THREADS));
     Replicated replicated = build(readers);
     startReplication(replicated);
     return serve(replicated, readers);
@@ -137,21 +137,22 @@ final class Wiring {
 
   /** Nothing is applied, and no listener is notified, before {@link #startReplication}. */
   private Replicated build(Readers readers) throws IOException {
-    Readers history = parts.add(new Readers("history", Limits.HISTORY_THREADS));
+    Readers history = closer.add(new Readers("history", Limits.HISTORY_THREADS));
     var commits = new CommitListeners();
     var leadership = new LeadershipListeners();
     var queries = new QueryRouter();
     Long cacheMib = Long.getLong("keelson.store.cache.mib"); // the container image sets it under a low memory limit
     var sizes = cacheMib == null ? StoreSettings.DEFAULT : StoreSettings.withCaches(cacheMib << 20);
-    Store store = parts.add(Store.open(directory.store(), sizes, commits));
+    Store store = closer.add(Store.open(directory.store(), sizes, commits));
     var applier = new TimedApplier(store, time, work);
     var version = new ClusterVersion(store, identity.memberId(), reports::newestFormat, time);
     RatisReplica replica = replica(store, new ReplicaDependencies(
-        applier, queries, leadership, exitCauses, peerPages(store, version, readers), secure.peers().map(tls -> tls)));
+        applier, queries, leadership, exitCauses, peerHttpHandler(store, version, readers), secure.peers()
+        .map(tls -> tls)));
 
     Loop expiry = loop("expiry");
     var all = new Replicated(store, replica, applier, watchHub(store, history),
-        parts.add(new TreeHub(loop("tree"), store.tree())),
+        closer.add(new TreeHub(loop("tree"), store.tree())),
         new LeaseKeeper(expiry, time, leases(), store, replica, work),
         new MembershipUpdates(identity, store, replica), new Accounts(store), new AuthTree(store.tree()),
         new LeaderTracker(time, time), version);
@@ -171,11 +172,11 @@ final class Wiring {
   private void startReplication(Replicated all) throws IOException {
     all.replica.reportWatchers(() -> all.hub.counters().watchers() + all.treeHub.watchers() > 0);
     all.replica.start();
-    parts.add(all.replica);
+    closer.add(all.replica);
     all.store.whenShrunk(all.replica::trimLog);
     removeOthers(all.store, all.replica);
     all.members.start();
-    takeOver(all.store, all.replica);
+    importEtcdData(all.store, all.replica);
     all.keeper.start();
     reports.start(all.store, all.replica, new Quota(settings.client().quotaBytes()).effectiveBytes());
   }
@@ -190,13 +191,13 @@ final class Wiring {
         requestTimeout());
     CatchUp catchUp = catchUp(backend);
     var stale = new StaleCalls(catchUp, changes);
-    Auth auth = parts.add(Auth.open(settings.auth(), reservation, all.accounts, backend, stale, time));
+    Auth auth = closer.add(Auth.open(settings.auth(), reservation, all.accounts, backend, stale, time));
     var callChecks = new CallChecks(auth, all.members::isLearner, new RecoveryRequired(all.replica));
-    var services = new Services(settings, backend, changes, new Services.Followers(all.hub, all.keeper, all.version),
-        callChecks, directory.path(), upkeep);
-    Operations operations = operations(backend, all, services);
-    var ports = new Listeners(settings.client(), secure.clients(), operations, readers, parts);
-    ports.forMetrics();
+    var services = new Services(settings, backend, changes,
+        new Services.StateListeners(all.hub, all.keeper, all.version), callChecks, directory.path(), upkeep);
+    OpsEndpoints operations = operations(backend, all, services);
+    var ports = new Listeners(settings.client(), secure.clients(), operations, readers, closer);
+    ports.openMetricsPorts();
     HttpHandler v2 = v2(backend, changes, all.treeHub, all.leader, all.authTree, auth, catchUp);
     Optional<HttpHandler> guardedV2 =
         settings.features().v2() ? Optional.of(callChecks.recovery().guarding(v2)) : Optional.empty();
@@ -204,12 +205,12 @@ final class Wiring {
     var members = new LocalMembers(backend, changes, services.disk());
     var routes = new StoreRoutes(backend, auth.logins(), gateway, guardedV2, all.hub, members, reports);
     HttpServer server =
-        ports.forClients(services.all(), apis(gateway, guardedV2.orElse(v2), auth, routes), browserRules());
-    parts.add(services).start();
+        ports.openClientPorts(services.all(), apis(gateway, guardedV2.orElse(v2), auth, routes), browserRules());
+    closer.add(services).start();
     startCompaction(all.store, all.replica);
     CompletableFuture<Void> ready = publish(all.replica).thenRun(catchUp::published).thenCompose(_ -> checked);
     return new Server(server, services.local(), members, reports, format, routes, operations,
-        v2 instanceof V2Api api ? ready.thenRun(api::warnOfOpenKeys) : ready);
+        v2 instanceof V2Api api ? ready.thenRun(api::warnIfUnprotected) : ready);
   }
 
   /**
@@ -236,34 +237,34 @@ final class Wiring {
   private BrowserRules browserRules() throws IOException {
     var given = settings.client().pages();
     return reservation.refusesForeignPages()
-        ? BrowserRules.closed(given.origins(), given.hosts(), settings.cluster().clientUrls())
-        : BrowserRules.open(given.origins(), given.hosts());
+        ? BrowserRules.restrictive(given.origins(), given.hosts(), settings.cluster().clientUrls())
+        : BrowserRules.permissive(given.origins(), given.hosts());
   }
 
   private WatchHub watchHub(Store store, Readers history) {
     var watchSettings = new WatchSettings(
         settings.features().watchProgressInterval(), WatchSettings.DEFAULT.ringBytes());
-    return parts.add(new WatchHub(loop("watch"), WatchOrigin.of(store), history, random.split(), watchSettings));
+    return closer.add(new WatchHub(loop("watch"), WatchOrigin.of(store), history, random.split(), watchSettings));
   }
 
   /** A member started with --force-new-cluster leaves the other members permanently. */
   private void removeOthers(Store store, Replica replica) throws IOException {
-    if (begin == ReplicaSettings.Start.ALONE) {
-      new SoleMember(identity, replica, requestTimeout()).removeOthers(store);
-      directory.setLeavingOthers(false);
+    if (startMode == ReplicaSettings.Start.ALONE) {
+      new ForceNewCluster(identity, replica, requestTimeout()).removeOthers(store);
+      directory.setForcingNewCluster(false);
     }
   }
 
   /** Must run before clients connect and leases expire: a write in between would stop the rest of the import. */
-  private void takeOver(Store store, Replica replica) throws IOException {
+  private void importEtcdData(Store store, Replica replica) throws IOException {
     Optional<Path> database = directory.etcdDatabase();
     if (database.isPresent()) {
-      new Takeover(identity, store, replica, requestTimeout(), exitCauses.asFailure()).run(database.get());
+      new EtcdImport(identity, store, replica, requestTimeout(), exitCauses.asFailure()).run(database.get());
     }
   }
 
-  private Operations operations(Backend backend, Replicated all, Services services) {
-    return new Operations(
+  private OpsEndpoints operations(Backend backend, Replicated all, Services services) {
+    return new OpsEndpoints(
         backend,
         all.applier,
         all.version,
@@ -273,7 +274,7 @@ final class Wiring {
         new Quota(settings.client().quotaBytes()).effectiveBytes());
   }
 
-  private Gateway gateway(Services services, Operations operations, Executor readers) {
+  private Gateway gateway(Services services, OpsEndpoints operations, Executor readers) {
     return new Gateway(
         new InProcessCalls(services.all(), operations.calls(), time::monotonicNanos),
         Limits.messageBytesMax(settings.client().requestBytesMax()), settings.client().concurrentStreamsMax(),
@@ -297,22 +298,22 @@ final class Wiring {
       Backend backend, MemberChanges changes, TreeHub hub, LeaderTracker leader, AuthTree authTree, Auth auth,
       CatchUp catchUp) {
     if (!settings.features().v2()) {
-      return Texts::notFound;
+      return TextResponses::notFound;
     }
     Replica replica = backend.replica();
     var tree = new TreeService(backend.store().tree(), hub, replica, backend.reads(), requestTimeout(), time);
-    var stats = new StatsPages(
+    var stats = new StatsEndpoints(
         settings.member().name(), identity.memberId(), startedUnix, replica, leader, tree::stats);
-    return new V2Api(backend, changes, tree, stats.pages(), authTree, auth, catchUp);
+    return new V2Api(backend, changes, tree, stats.byPath(), authTree, auth, catchUp);
   }
 
-  private PeerPages peerPages(Store store, ClusterVersion version, Readers readers) {
+  private PeerHttpHandler peerHttpHandler(Store store, ClusterVersion version, Readers readers) {
     return reports.pages(
         new MembersForPeers(store, readers, Long.toHexString(identity.clusterId()), version), readers);
   }
 
   private Loop loop(String name) {
-    return parts.add(ThreadLoop.start(name, time,
+    return closer.add(ThreadLoop.start(name, time,
         cause -> exitCauses.fault("the event loop " + name + " failed", cause)));
   }
 
@@ -326,7 +327,7 @@ final class Wiring {
     Path log = member.logDirectory().isEmpty() ? directory.log() : Path.of(member.logDirectory());
     for (UnixSocket socket : member.peerSockets()) {
       try {
-        new SocketFile(socket.file()).clear();
+        new SocketFile(socket.file()).removeIfStale();
       } catch (IOException taken) {
         throw new IOException("cannot listen for peers on " + socket.file() + ": " + taken.getMessage(), taken);
       }
@@ -337,15 +338,15 @@ final class Wiring {
         identity.clusterId(),
         identity.memberId(),
         members(store),
-        begin,
+        startMode,
         member.peerAddresses(),
         member.timing().heartbeat(),
         member.timing().electionTimeout(),
         member.snapshotEntries(),
         Limits.messageBytesMax(settings.client().requestBytesMax()),
         member.fsync());
-    if (begin == ReplicaSettings.Start.ALONE) {
-      directory.setLeavingOthers(true);
+    if (startMode == ReplicaSettings.Start.ALONE) {
+      directory.setForcingNewCluster(true);
     }
     return RatisReplica.open(replicaSettings, dependencies, time, random.split());
   }
@@ -354,7 +355,7 @@ final class Wiring {
   private List<Member> members(Store store) {
     try (View view = store.view()) {
       List<Member> known = view.members().isEmpty() ? identity.members() : view.members();
-      return begin == ReplicaSettings.Start.ALONE
+      return startMode == ReplicaSettings.Start.ALONE
           ? known.stream().filter(member -> member.id() == identity.memberId()).toList() : known;
     }
   }
@@ -365,7 +366,7 @@ final class Wiring {
         store,
         replica,
         new Reads(replica, timeout, readers),
-        parts.add(new SlowTasks()),
+        closer.add(new SlowTasks()),
         new Proposals(replica, timeout, settings.client().requestBytesMax(), work.requests()),
         new Headers(identity.clusterId(), identity.memberId(), () -> replica.status().term()),
         work);

@@ -27,7 +27,7 @@ class DiscoveryV3Test {
     var cluster = assertInstanceOf(Settings.Request.Start.class, request).settings().cluster();
     var urls = List.of("http://127.0.0.1:" + port);
     return new Bootstrap(name, urls, Map.of(name, urls), cluster.token())
-        .registered(cluster.discoveryCluster().orElseThrow());
+        .register(cluster.discoveryCluster().orElseThrow());
   }
 
   private static void assertFails(String reason, Executable registration) {

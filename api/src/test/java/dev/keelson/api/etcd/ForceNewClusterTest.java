@@ -11,7 +11,7 @@ import com.google.protobuf.ByteString;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.member.Bootstrap;
 import dev.keelson.api.etcd.member.DataDirectory;
-import dev.keelson.api.etcd.offline.Copy;
+import dev.keelson.api.etcd.offline.DataDirectoryCopy;
 import dev.keelson.api.proto.etcd.ClusterGrpc;
 import dev.keelson.api.proto.etcd.KVGrpc;
 import dev.keelson.api.proto.etcd.Member;
@@ -47,7 +47,7 @@ class ForceNewClusterTest {
   @Test
   void it_serves_alone_and_keeps_its_ids() throws Exception {
     try (var directory = DataDirectory.open(home.resolve("m1"))) {
-      directory.remember(THREE.identity());
+      directory.writeIdentity(THREE.identity());
     }
     var list = run("m1", ForceNewClusterTest::members, "--force-new-cluster");
     assertEquals(THREE.identity().clusterId(), list.getHeader().getClusterId());
@@ -57,29 +57,29 @@ class ForceNewClusterTest {
   @Test
   void what_was_broken_off_is_gone_on_with_also_without_the_flag() throws Exception {
     try (var directory = DataDirectory.open(home.resolve("m1"))) {
-      directory.remember(THREE.identity());
-      directory.setLeavingOthers(true);
+      directory.writeIdentity(THREE.identity());
+      directory.setForcingNewCluster(true);
     }
     assertEquals(1, run("m1", ForceNewClusterTest::members).getMembersCount());
     try (var directory = DataDirectory.open(home.resolve("m1"))) {
-      assertFalse(directory.isLeavingOthers());
+      assertFalse(directory.isForcingNewCluster());
     }
   }
 
   @Test
   void a_copy_has_everything_and_is_another_cluster() throws Exception {
-    var copy = new Copy(home.resolve("copy"), Optional.empty());
+    var copy = new DataDirectoryCopy(home.resolve("copy"), Optional.empty());
     var original = run("m1", channel -> {
       KVGrpc.newBlockingStub(channel).put(PutRequest.newBuilder().setKey(KEY).setValue(KEY).build());
-      assertDoesNotThrow(() -> copy.of(home.resolve("m1"), Optional.empty()), "it runs");
+      assertDoesNotThrow(() -> copy.copyFrom(home.resolve("m1"), Optional.empty()), "it runs");
       return members(channel);
     });
     long copied = run("copy", channel ->
         KVGrpc.newBlockingStub(channel).range(RangeRequest.newBuilder().setKey(KEY).build()).getCount(),
         "--force-new-cluster");
     assertEquals(1, copied);
-    var later = new Copy(home.resolve("later"), Optional.of(home.resolve("later-log")));
-    later.of(home.resolve("m1"), Optional.empty());
+    var later = new DataDirectoryCopy(home.resolve("later"), Optional.of(home.resolve("later-log")));
+    later.copyFrom(home.resolve("m1"), Optional.empty());
     var list = run("later", channel -> {
       assertEquals(1, KVGrpc.newBlockingStub(channel).range(RangeRequest.newBuilder().setKey(KEY).build()).getCount());
       return members(channel);
@@ -93,7 +93,7 @@ class ForceNewClusterTest {
     var _ = run("m1", ForceNewClusterTest::members);
     Path snapshots = Files.createDirectories(home.resolve("m1/member/snap"));
     Files.writeString(snapshots.resolve("db"), "database");
-    new Copy(home.resolve("copy"), Optional.empty()).of(home.resolve("m1"), Optional.empty());
+    new DataDirectoryCopy(home.resolve("copy"), Optional.empty()).copyFrom(home.resolve("m1"), Optional.empty());
     assertEquals("database", Files.readString(home.resolve("copy/member/snap/db")));
   }
 
@@ -102,7 +102,7 @@ class ForceNewClusterTest {
     var _ = run("m1", ForceNewClusterTest::members);
     Path store = home.resolve("m1/member/store");
     Files.createSymbolicLink(store, Files.move(store, home.resolve("elsewhere")));
-    new Copy(home.resolve("copy"), Optional.empty()).of(home.resolve("m1"), Optional.empty());
+    new DataDirectoryCopy(home.resolve("copy"), Optional.empty()).copyFrom(home.resolve("m1"), Optional.empty());
     assertTrue(Files.exists(home.resolve("copy/member/store/live")));
   }
 

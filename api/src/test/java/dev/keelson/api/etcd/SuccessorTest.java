@@ -41,7 +41,7 @@ final class SuccessorTest {
         a.kv().put(KEY, KEY, 0, 0).get();
         successor.copyFrom(home.resolve("a"), Optional.empty()); // the write is only in the log
       }
-      long first = successor.found(List.of(url(one)), List.of(), home.resolve("a"), NOW);
+      long first = successor.bootstrap(List.of(url(one)), List.of(), home.resolve("a"), NOW);
       assertEquals(NOW.toEpochMilli() * 1_000, first);
 
       try (var a = start("restored", "a", one)) {

@@ -32,7 +32,7 @@ final class SupervisorTest {
               received.complete(packet.content().toString(UTF_8));
             }
           }).bind(new DomainSocketAddress(socket)).sync();
-      new Supervisor(Map.of("NOTIFY_SOCKET", socket.toString())).ready();
+      new Supervisor(Map.of("NOTIFY_SOCKET", socket.toString())).notifyReady();
       assertEquals("READY=1", received.get(60, TimeUnit.SECONDS));
     }
   }

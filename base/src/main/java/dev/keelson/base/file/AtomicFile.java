@@ -23,7 +23,7 @@ public final class AtomicFile {
   private static final int BUFFER_BYTES = 128 << 10;
 
   private final Path file;
-  private final Path draft;
+  private final Path tempFile;
   private final Optional<String> mode;
 
   /** Writes the content of a file. It may close the stream. */
@@ -32,9 +32,9 @@ public final class AtomicFile {
     void writeTo(OutputStream out) throws IOException;
   }
 
-  private AtomicFile(Path file, Path draft, Optional<String> mode) {
+  private AtomicFile(Path file, Path tempFile, Optional<String> mode) {
     this.file = file;
-    this.draft = draft;
+    this.tempFile = tempFile;
     this.mode = mode;
   }
 
@@ -44,18 +44,18 @@ public final class AtomicFile {
   }
 
   /** Names the temporary file, which is in the same directory. */
-  public AtomicFile withDraft(String name) {
+  public AtomicFile withTempName(String name) {
     return new AtomicFile(file, file.resolveSibling(name), mode);
   }
 
   /** Starts the temporary name with a dot, for directories whose readers load every other file. */
-  public AtomicFile withHiddenDraft() {
-    return withDraft("." + file.getFileName() + ".part");
+  public AtomicFile withHiddenTempName() {
+    return withTempName("." + file.getFileName() + ".part");
   }
 
   /** Sets a mode such as {@code rw-r--r--}, regardless of the umask. Only the owner can read the incomplete file. */
   public AtomicFile withMode(String permissions) {
-    return new AtomicFile(file, draft, Optional.of(permissions));
+    return new AtomicFile(file, tempFile, Optional.of(permissions));
   }
 
   /** Writes a file with mode 600. */
@@ -77,23 +77,24 @@ public final class AtomicFile {
   }
 
   public void write(Content content) throws IOException {
-    Files.deleteIfExists(draft);
+    Files.deleteIfExists(tempFile);
     if (mode.isPresent()) {
-      Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(PRIVATE)));
+      Files.createFile(tempFile, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(PRIVATE)));
     } else {
-      Files.createFile(draft);
+      Files.createFile(tempFile);
     }
     try {
-      try (var out = new BufferedOutputStream(Files.newOutputStream(draft, LinkOption.NOFOLLOW_LINKS), BUFFER_BYTES)) {
+      try (var out = new BufferedOutputStream(Files.newOutputStream(tempFile, LinkOption.NOFOLLOW_LINKS),
+          BUFFER_BYTES)) {
         content.writeTo(out);
       }
       if (mode.isPresent()) {
-        Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString(mode.get()));
+        Files.setPosixFilePermissions(tempFile, PosixFilePermissions.fromString(mode.get()));
       }
-      commit(draft, file);
+      commit(tempFile, file);
     } catch (IOException | RuntimeException failed) {
       try {
-        Files.deleteIfExists(draft);
+        Files.deleteIfExists(tempFile);
       } catch (IOException left) {
         failed.addSuppressed(left);
       }
@@ -102,16 +103,16 @@ public final class AtomicFile {
   }
 
   /** Replaces a file with a temporary file that the caller has written in the same file system. */
-  public static void commit(Path draft, Path file) throws IOException {
-    FileSync.sync(draft);
-    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+  public static void commit(Path tempFile, Path file) throws IOException {
+    FileSync.sync(tempFile);
+    Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE);
     syncDirectoryOf(file);
   }
 
   /** Like {@link #commit}, but fails if the file exists. */
-  public static void commitNew(Path draft, Path file) throws IOException {
-    FileSync.sync(draft);
-    Files.move(draft, file);
+  public static void commitNew(Path tempFile, Path file) throws IOException {
+    FileSync.sync(tempFile);
+    Files.move(tempFile, file);
     syncDirectoryOf(file);
   }
 

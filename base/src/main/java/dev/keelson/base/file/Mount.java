@@ -49,7 +49,7 @@ public record Mount(Path root, Path target, String type, String options, boolean
   }
 
   /** Reads a {@code mountinfo} file. Pods choose some of the names in it, so it need not be text in any encoding. */
-  public static List<Mount> table(Path mountinfo) throws IOException {
+  public static List<Mount> readTable(Path mountinfo) throws IOException {
     var mounts = new ArrayList<Mount>();
     var line = new ByteArrayOutputStream();
     var buffer = new byte[BUFFER_BYTES];

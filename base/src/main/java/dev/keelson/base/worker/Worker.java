@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * as {@link Died}.
  */
 public final class Worker implements AutoCloseable {
-  private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
   private final String name;
   private final Task task;
@@ -39,7 +39,7 @@ public final class Worker implements AutoCloseable {
   private final Action cleanUp;
   private final Consumer<Exception> onFailure;
   private final WorkerMetrics metrics;
-  private final Agenda agenda;
+  private final PendingWork pending;
   private final Workers.Driver driver;
   private final AtomicBoolean started = new AtomicBoolean();
   private final CountDownLatch ended = new CountDownLatch(1);
@@ -73,7 +73,7 @@ public final class Worker implements AutoCloseable {
     this.cleanUp = settings.cleanUp;
     this.onFailure = settings.onFailure.orElse(failed -> log().error("Worker \"{}\" failed", settings.name, failed));
     this.metrics = WorkerMetrics.named(name);
-    this.agenda = new Agenda(clock, settings.minInterval);
+    this.pending = new PendingWork(clock, settings.minInterval);
     this.driver = settings.workers.driver(this, name, settings.platform);
   }
 
@@ -81,7 +81,7 @@ public final class Worker implements AutoCloseable {
   public void start() {
     if (started.compareAndSet(false, true)) {
       metrics.started();
-      agenda.scheduleTask(firstDelay);
+      pending.scheduleTask(firstDelay);
       driver.start();
     }
   }
@@ -93,7 +93,7 @@ public final class Worker implements AutoCloseable {
 
   /** Runs the task after this delay at the latest. An earlier run replaces that one. */
   public void wakeAfter(Duration delay) {
-    agenda.scheduleTask(delay);
+    pending.scheduleTask(delay);
   }
 
   /**
@@ -111,7 +111,7 @@ public final class Worker implements AutoCloseable {
    */
   @SuppressWarnings("unchecked") // Call.run declares no other checked exceptions.
   public <T extends @Nullable Object, E extends Exception> T call(Call<T, E> call) throws E, InterruptedException {
-    if (driver.isCurrent() && !agenda.isClosed()) {
+    if (driver.isCurrent() && !pending.isClosed()) {
       return call.run();
     }
     var result = new FutureTask<T>(call::run);
@@ -130,17 +130,17 @@ public final class Worker implements AutoCloseable {
   }
 
   public Timer after(Duration delay, Action action) {
-    var timer = agenda.addTimer(delay, () -> attempt(action));
-    return () -> agenda.remove(timer);
+    var timer = pending.addTimer(delay, () -> attempt(action));
+    return () -> pending.remove(timer);
   }
 
   /** Interrupts the current work, and drops the pending work. Does not wait. */
   public void cancel() {
     if (started.compareAndSet(false, true)) {
-      closeAgenda(() -> { });
+      closePending(() -> { });
       ended.countDown();
     } else {
-      closeAgenda(driver::interrupt);
+      closePending(driver::interrupt);
     }
   }
 
@@ -149,10 +149,10 @@ public final class Worker implements AutoCloseable {
   public void close() {
     cancel();
     try {
-      if (!driver.isCurrent() && !awaitEnd(CLOSE_LIMIT)) {
-        log().debug("Worker \"{}\" is still running {} s after it was cancelled", name, CLOSE_LIMIT.toSeconds());
+      if (!driver.isCurrent() && !awaitEnd(CLOSE_TIMEOUT)) {
+        log().debug("Worker \"{}\" is still running {} s after it was cancelled", name, CLOSE_TIMEOUT.toSeconds());
       }
-    } catch (InterruptedException hurried) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
@@ -174,18 +174,18 @@ public final class Worker implements AutoCloseable {
   private void enqueue(Runnable message) {
     try {
       if (!driver.isCurrent()) {
-        agenda.awaitRoom();
+        pending.awaitCapacity();
       }
-    } catch (InterruptedException hurried) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
-    if (!agenda.add(message)) {
+    if (!pending.add(message)) {
       drop(message);
     }
   }
 
-  private void closeAgenda(Runnable interrupt) {
-    agenda.close(interrupt).forEach(Worker::drop);
+  private void closePending(Runnable interrupt) {
+    pending.close(interrupt).forEach(Worker::drop);
   }
 
   private static void drop(Runnable message) {
@@ -197,10 +197,10 @@ public final class Worker implements AutoCloseable {
   /** The body of the worker's thread. */
   void run() {
     try {
-      while (!agenda.isClosed()) {
+      while (!pending.isClosed()) {
         try {
-          agenda.awaitDue();
-          turn();
+          pending.awaitDue();
+          runDueWork();
         } catch (InterruptedException cancelled) {
           // The loop's condition decides, because the task may have left the interrupt behind.
         }
@@ -208,17 +208,17 @@ public final class Worker implements AutoCloseable {
     } catch (RuntimeException | Error fatal) {
       throw new Died(name, fatal);
     } finally {
-      closeAgenda(() -> { });
+      closePending(() -> { });
       var _ = Thread.interrupted(); // so that the clean-up can block
       finish();
     }
   }
 
   /** Runs what is due. Messages and timers that arrive meanwhile wait, so that they cannot starve the task. */
-  void turn() {
-    runEach(agenda.messages(), agenda::takeMessage);
-    runEach(agenda.timers(), agenda::takeDueTimer);
-    if (agenda.takeTask()) {
+  void runDueWork() {
+    runEach(pending.messages(), pending::takeMessage);
+    runEach(pending.timers(), pending::takeDueTimer);
+    if (pending.takeTask()) {
       attempt(this::runTask);
     }
   }
@@ -251,8 +251,8 @@ public final class Worker implements AutoCloseable {
   private void schedule(Next next) {
     consecutiveFailures = next instanceof Next.Retry ? consecutiveFailures + 1 : 0;
     switch (next) {
-      case Next.After(var delay) -> agenda.scheduleTask(delay);
-      case Next.Retry() -> agenda.scheduleTask(backoff.after(consecutiveFailures));
+      case Next.After(var delay) -> pending.scheduleTask(delay);
+      case Next.Retry() -> pending.scheduleTask(backoff.after(consecutiveFailures));
       case Next.Done() -> cancel();
       case Next.Idle() -> { }
     }
@@ -264,7 +264,7 @@ public final class Worker implements AutoCloseable {
     try {
       action.run();
     } catch (Exception failed) {
-      if (!agenda.isClosed()) {
+      if (!pending.isClosed()) {
         report(failed);
       }
     } finally {
@@ -296,7 +296,7 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  Agenda agenda() {
-    return agenda;
+  PendingWork pending() {
+    return pending;
   }
 }

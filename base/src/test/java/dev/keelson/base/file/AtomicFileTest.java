@@ -29,7 +29,7 @@ final class AtomicFileTest {
   @Test
   void a_draft_is_private_until_it_gets_its_mode(@TempDir Path directory) throws IOException {
     var file = directory.resolve("f");
-    AtomicFile.at(file).withHiddenDraft().withMode("rwxrw-r--")
+    AtomicFile.at(file).withHiddenTempName().withMode("rwxrw-r--")
         .write(_ -> assertEquals("rw-------", mode(directory.resolve(".f.part"))));
     assertEquals("rwxrw-r--", mode(file));
   }

@@ -52,7 +52,7 @@ public final class SteppedWorkers extends Workers {
       }
       inTurn = true;
       try {
-        List.copyOf(running).forEach(Worker::turn);
+        List.copyOf(running).forEach(Worker::runDueWork);
       } finally {
         inTurn = false;
       }
@@ -72,16 +72,16 @@ public final class SteppedWorkers extends Workers {
 
   /** Whether every worker waits to be woken, and so uses no CPU. */
   public boolean isIdle() {
-    return untilDue() == Agenda.NEVER;
+    return untilDue() == PendingWork.NEVER;
   }
 
   private long untilDue() {
-    return running.stream().mapToLong(worker -> worker.agenda().untilDue()).min().orElse(Agenda.NEVER);
+    return running.stream().mapToLong(worker -> worker.pending().untilDue()).min().orElse(PendingWork.NEVER);
   }
 
   private void finishCancelled() {
     for (var worker : List.copyOf(running)) {
-      if (worker.agenda().isClosed() && running.remove(worker)) {
+      if (worker.pending().isClosed() && running.remove(worker)) {
         worker.finish();
       }
     }

@@ -61,14 +61,14 @@ final class WorkerThreadTest {
   @Test
   void a_sender_blocks_while_the_inbox_is_full() throws Exception {
     try (var worker = builder.build()) {
-      for (int i = 0; i < Agenda.MESSAGES_MAX; i++) {
+      for (int i = 0; i < PendingWork.MESSAGES_MAX; i++) {
         worker.post(() -> count++);
       }
       var sender = Threads.startPlatform("sender", () -> worker.post(() -> count++));
       assertTrue(Wait.atMost(LONG).every(Duration.ofMillis(1)).until(() -> sender.getState() == Thread.State.WAITING));
       worker.start();
       sender.join();
-      assertEquals(Agenda.MESSAGES_MAX + 1, worker.call(() -> count));
+      assertEquals(PendingWork.MESSAGES_MAX + 1, worker.call(() -> count));
     }
   }
 

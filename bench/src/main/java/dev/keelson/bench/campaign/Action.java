@@ -4,7 +4,7 @@ import java.io.IOException;
 
 /** A task that may run external commands. */
 interface Action {
-  Action NOTHING = () -> { };
+  Action NO_OP = () -> { };
 
   void run() throws IOException, InterruptedException;
 }

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Adds keys to a ConfigMap from outside the cluster, and records the acknowledged keys. Thread-safe. */
 final class ApiWriter {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
   private static final int READ_ATTEMPTS = 5;
 
   private final Machines machines;
@@ -23,11 +23,12 @@ final class ApiWriter {
 
   void write(String address) throws IOException, InterruptedException {
     var key = "w" + writes.incrementAndGet();
-    var ran = machines.outside(LIMIT, "curl", "-q", "-fs", "--noproxy", "*", "-m", "3", "-o", "/dev/null", "--cacert",
+    var result = machines.runOutside(COMMAND_TIMEOUT, "curl", "-q", "-fs", "--noproxy", "*", "-m", "3", "-o",
+        "/dev/null", "--cacert",
         machines.share().resolve("ca.crt").toString(), "-X", "PATCH", "-H", "Authorization: Bearer " + token,
         "-H", "Content-Type: application/merge-patch+json", "-d", "{\"data\": {\"" + key + "\": \"\"}}",
         "https://" + address + ":6443/api/v1/namespaces/default/configmaps/writes");
-    if (ran.succeeded()) {
+    if (result.succeeded()) {
       files.append(RecordFiles.ACKNOWLEDGED, key + " " + address);
     }
   }
@@ -35,10 +36,10 @@ final class ApiWriter {
   /** If the API does not respond, nothing is recorded, which the judge reports. */
   void recordStoredKeys() throws IOException, InterruptedException {
     for (int attempt = 0; attempt < READ_ATTEMPTS; attempt++) {
-      var ran = machines.kubectl(LIMIT, "get", "configmap", "writes",
+      var result = machines.kubectl(COMMAND_TIMEOUT, "get", "configmap", "writes",
           "--output=go-template={{range $key, $_ := .data}}{{println $key}}{{end}}");
-      if (ran.succeeded()) {
-        ran.out().lines().forEach(key -> files.append(RecordFiles.STORED, key));
+      if (result.succeeded()) {
+        result.out().lines().forEach(key -> files.append(RecordFiles.STORED, key));
         return;
       }
     }

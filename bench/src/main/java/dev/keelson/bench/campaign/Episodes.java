@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * step runs on a thread of its own.
  */
 final class Episodes {
-  private static final long START_LIMIT = 600_000;
+  private static final long START_TIMEOUT_MILLIS = 600_000;
   private static final long POLL_MILLIS = 1_000;
   private static final long STATUS_PAUSE = 3_000;
 
@@ -61,7 +61,7 @@ final class Episodes {
 
   /** Stops after an episode from which the cluster does not recover. */
   void play() throws IOException, InterruptedException {
-    var state = awaitRecovery(CLOCK.millis() + START_LIMIT);
+    var state = awaitRecovery(CLOCK.millis() + START_TIMEOUT_MILLIS);
     if (state.leader().isEmpty()) {
       throw new IOException("the cluster is not healthy before the first fault: " + state.obstacles());
     }
@@ -71,18 +71,18 @@ final class Episodes {
     for (int i = 0; i < plan.episodes().size() && state.leader().isPresent(); i++) {
       var episode = plan.episodes().get(i);
       int first = machineWith(episode.role(), state);
-      progress.say("episode %d of %d, %s (a is m%d; m%d leads; pods: %s)".formatted(i + 1, plan.episodes().size(),
+      progress.log("episode %d of %d, %s (a is m%d; m%d leads; pods: %s)".formatted(i + 1, plan.episodes().size(),
           episode, first, state.leader().get(), placement(state.census())));
       long begin = CLOCK.millis();
       playSteps(episode, Stream.concat(Stream.of(first), Machines.ALL.stream().filter(it -> it != first)).toList());
       long healed = CLOCK.millis();
       state = awaitRecovery(healed + limits.recovery());
       files.append(RecordFiles.EPISODES, new Period(begin, healed, state.census().time()).line());
-      progress.say(state.leader().isPresent() ? "  recovered" : "  not recovered: " + state.obstacles());
+      progress.log(state.leader().isPresent() ? "  recovered" : "  not recovered: " + state.obstacles());
     }
   }
 
-  private void playSteps(Episode episode, List<Integer> cast) throws IOException, InterruptedException {
+  private void playSteps(Episode episode, List<Integer> machineOrder) throws IOException, InterruptedException {
     var running = new CountDownLatch(
         (int) episode.steps().stream().filter(step -> step.kind().scope != Kind.Scope.OPERATION).count());
     try (var tasks = new Tasks()) {
@@ -92,7 +92,8 @@ final class Episodes {
       }
       long begin = CLOCK.millis();
       for (var step : episode.steps().stream().filter(it -> it.kind() != Kind.UPGRADE).toList()) {
-        var numbers = new ArrayList<>(step.machines().chars().mapToObj(letter -> cast.get(letter - 'a')).toList());
+        var numbers = new ArrayList<>(step.machines().chars().mapToObj(letter -> machineOrder.get(letter - 'a'))
+            .toList());
         numbers.addAll(List.of(0, 0));
         var fault = new Fault(step.kind(), numbers.get(0), numbers.get(1));
         tasks.start(() -> {
@@ -116,13 +117,13 @@ final class Episodes {
   private Outcome awaitRecovery(long deadline) throws IOException, InterruptedException {
     while (true) {
       observers.checkHealth();
-      boolean isLate = CLOCK.millis() > deadline;
-      var outcome = look(Optional.empty());
-      if (outcome.obstacles().isEmpty() || isLate) {
+      boolean timedOut = CLOCK.millis() > deadline;
+      var outcome = currentOutcome(Optional.empty());
+      if (outcome.obstacles().isEmpty() || timedOut) {
         var result = status.check(Machines.ALL.get(statusChecks++ % Machines.ALL.size()));
-        outcome = look(result.filter(it -> it.status().isHealthy())
+        outcome = currentOutcome(result.filter(it -> it.status().isHealthy())
             .flatMap(it -> nodes.stream().filter(node -> it.leader().equals("m" + node)).findFirst()));
-        if (outcome.leader().isPresent() || isLate) {
+        if (outcome.leader().isPresent() || timedOut) {
           return outcome;
         }
         Thread.sleep(STATUS_PAUSE);
@@ -131,9 +132,9 @@ final class Episodes {
     }
   }
 
-  private Outcome look(Optional<Integer> leader) {
+  private Outcome currentOutcome(Optional<Integer> leader) {
     var census = observers.takeCensus();
-    var obstacles = Recovery.obstacles(nodes, census, files.latestRequests());
+    var obstacles = Recovery.openProblems(nodes, census, files.latestRequests());
     return new Outcome(census, leader.filter(_ -> obstacles.isEmpty()), obstacles);
   }
 
@@ -149,7 +150,7 @@ final class Episodes {
       case M1 -> Stream.of(1);
       case M2 -> Stream.of(2);
     };
-    return found.findFirst().orElseThrow(() -> new IOException("no machine has the role " + role.word()));
+    return found.findFirst().orElseThrow(() -> new IOException("no machine has the role " + role.keyword()));
   }
 
   private static Stream<Integer> machinesOf(App app, Census census) {
@@ -158,6 +159,6 @@ final class Episodes {
 
   private static String placement(Census census) {
     return String.join(", ",
-        Stream.of(App.values()).map(app -> app.word() + " " + machinesOf(app, census).toList()).toList());
+        Stream.of(App.values()).map(app -> app.keyword() + " " + machinesOf(app, census).toList()).toList());
   }
 }

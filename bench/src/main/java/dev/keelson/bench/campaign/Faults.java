@@ -1,7 +1,7 @@
 package dev.keelson.bench.campaign;
 
 import static dev.keelson.base.time.SystemTime.CLOCK;
-import static dev.keelson.bench.campaign.Action.NOTHING;
+import static dev.keelson.bench.campaign.Action.NO_OP;
 import static dev.keelson.bench.campaign.Timeline.sleepUntil;
 
 import dev.keelson.bench.campaign.Timeline.Fault;
@@ -16,7 +16,7 @@ import java.util.concurrent.locks.ReentrantLock;
 final class Faults {
   private static final long FLAP_DOWN = 4_000;
   private static final long FLAP_PERIOD = 12_000;
-  private static final Duration REPAIR_LIMIT = Duration.ofMinutes(3);
+  private static final Duration REPAIR_TIMEOUT = Duration.ofMinutes(3);
 
   private static final String CONTAINERD = "/run/keelson/containerd/containerd.pid";
   /** The second file takes what the file system did not allocate in one piece. */
@@ -38,7 +38,7 @@ final class Faults {
   private final Timeline timeline;
   private final AtomicInteger tables = new AtomicInteger();
   /** One lock per machine, because a boot, shutdown or repair can last into the machine's next fault. */
-  private final List<ReentrantLock> turns = Machines.ALL.stream().map(_ -> new ReentrantLock(true)).toList();
+  private final List<ReentrantLock> machineLocks = Machines.ALL.stream().map(_ -> new ReentrantLock(true)).toList();
 
   Faults(Machines machines, Timeline timeline) {
     this.machines = machines;
@@ -50,23 +50,23 @@ final class Faults {
       playOnNetwork(fault, CLOCK.millis() + seconds * 1000L);
       return;
     }
-    var turn = turns.get(fault.machine() - 1);
-    turn.lockInterruptibly();
+    var lock = machineLocks.get(fault.machine() - 1);
+    lock.lockInterruptibly();
     try {
       playOnMachine(fault, CLOCK.millis() + seconds * 1000L);
     } finally {
-      turn.unlock();
+      lock.unlock();
     }
   }
 
   private void playOnNetwork(Fault fault, long end) throws IOException, InterruptedException {
     if (fault.kind() != Kind.FLAP) {
-      filter(fault, end, NOTHING, NOTHING);
+      filter(fault, end, NO_OP, NO_OP);
       return;
     }
     for (long down = CLOCK.millis(); down < end; down += FLAP_PERIOD) {
       sleepUntil(down);
-      filter(fault, Math.min(end, down + FLAP_DOWN), NOTHING, NOTHING);
+      filter(fault, Math.min(end, down + FLAP_DOWN), NO_OP, NO_OP);
     }
   }
 
@@ -75,7 +75,7 @@ final class Faults {
     Action wait = () -> sleepUntil(end);
     switch (fault.kind()) {
       case POWER -> powerOff(fault, end);
-      case SHUTDOWN -> shutDown(fault, NOTHING, end);
+      case SHUTDOWN -> shutDown(fault, NO_OP, end);
       case HALT -> shutDown(fault, wait, end);
       case PAUSE -> filter(fault, end, control("freeze", machine, "processes"), control("thaw", machine, "processes"));
       case HANG -> timeline.record(fault, control("freeze", machine, "processes"), wait,
@@ -88,7 +88,7 @@ final class Faults {
       case RUNTIME_FREEZE -> freezeRuntime(fault, wait);
       case LINK -> timeline.record(fault, on(machine, "ip link set eth0 down"), wait,
           on(machine, "ip link set eth0 up; ip route replace default via 10.0.0.254"));
-      case FIREWALL -> timeline.record(fault, on(machine, "nft flush ruleset"), NOTHING, NOTHING);
+      case FIREWALL -> timeline.record(fault, on(machine, "nft flush ruleset"), NO_OP, NO_OP);
       default -> throw new IllegalArgumentException(fault.name() + " is not a fault of a machine");
     }
   }
@@ -104,25 +104,25 @@ final class Faults {
   private void shutDown(Fault fault, Action linger, long end) throws IOException, InterruptedException {
     var stop = "systemctl start --job-mode=replace-irreversibly stopped.target";
     timeline.record(fault, on(fault.machine(), stop + " --no-block"), () -> {
-      machines.on(fault.machine(), stop + "; sync --file-system /var/lib");
+      machines.runOn(fault.machine(), stop + "; sync --file-system /var/lib");
       linger.run();
-    }, NOTHING);
+    }, NO_OP);
     powerOff(fault.as(Kind.POWER), end);
   }
 
   private void damage(Fault fault, Action wait) throws IOException, InterruptedException {
-    int before = Integer.parseInt(machines.on(fault.machine(), PROMOTIONS).strip());
+    int before = Integer.parseInt(machines.runOn(fault.machine(), PROMOTIONS).strip());
     timeline.record(fault, on(fault.machine(), DAMAGE), () -> {
       wait.run();
       // If the server never repairs itself, the cluster does not recover, and the judge reports that.
-      var _ = machines.tryOn(fault.machine(), REPAIR_LIMIT,
+      var _ = machines.tryRunOn(fault.machine(), REPAIR_TIMEOUT,
           "until (($(%s) > %d)); do sleep 0.5; done".formatted(PROMOTIONS, before));
-    }, NOTHING);
+    }, NO_OP);
   }
 
   /** After a boot, it takes the agent a while to start containerd. The agent may also replace a frozen containerd. */
   private void freezeRuntime(Fault fault, Action wait) throws IOException, InterruptedException {
-    var pid = machines.on(fault.machine(), "until [[ -s %s ]]; do sleep 0.2; done; cat %1$s".formatted(CONTAINERD))
+    var pid = machines.runOn(fault.machine(), "until [[ -s %s ]]; do sleep 0.2; done; cat %1$s".formatted(CONTAINERD))
         .strip();
     timeline.record(fault, on(fault.machine(), "kill -STOP " + pid), wait,
         on(fault.machine(), "[[ ! -d /proc/%s ]] || kill -CONT %1$s".formatted(pid)));
@@ -140,7 +140,7 @@ final class Faults {
   }
 
   private Action on(int machine, String commands) {
-    return () -> machines.on(machine, commands);
+    return () -> machines.runOn(machine, commands);
   }
 
   private Action control(Object... words) {

@@ -1,6 +1,6 @@
 package dev.keelson.bench.campaign;
 
-import static dev.keelson.bench.campaign.record.Stream.OUTSIDE;
+import static dev.keelson.bench.campaign.record.RequestStream.OUTSIDE;
 
 import dev.keelson.bench.campaign.Timeline.Fault;
 import java.util.ArrayList;

@@ -20,7 +20,7 @@ record Installation(Machines machines, Progress progress, Map<String, String> en
   private static final Pattern TICKET = Pattern.compile("keelson join --as=server (\\S+)");
 
   void install(Path deb, Plan plan) throws IOException, InterruptedException {
-    progress.say("installing " + deb.getFileName());
+    progress.log("installing " + deb.getFileName());
     var share =
         new ArrayList<>(List.of("bench/scripts/campaign-share.sh", machines.share().toString(), deb.toString()));
     if (plan.has(Kind.UPGRADE)) {
@@ -37,7 +37,7 @@ record Installation(Machines machines, Progress progress, Map<String, String> en
     }
     Files.delete(machines.disk(TEMPLATE));
     join(plan.witness());
-    progress.say("starting the applications");
+    progress.log("starting the applications");
     machines.kubectl(Machines.TIMEOUT, "wait", "--for=condition=Ready", "--timeout=10m", "nodes", "--all").check();
     machines.kubectl(Machines.TIMEOUT, "apply", "-f", machines.share().resolve("campaign.yaml").toString()).check();
   }
@@ -47,32 +47,32 @@ record Installation(Machines machines, Progress progress, Map<String, String> en
     machines.control("up", TEMPLATE);
     Files.writeString(machines.share().resolve("keelson-server"),
         "KEELSON_JAVA_OPTS=" + environment.getOrDefault("KEELSON_JAVA_OPTS", "") + "\n");
-    machines.on(TEMPLATE, """
+    machines.runOn(TEMPLATE, """
         systemctl mask keelson-aot
         KEELSON_AOT=off dpkg -i /mnt/keelson.deb
         cp /mnt/keelson-server /etc/default
         cp /mnt/journal-copy.service /etc/systemd/system
         systemctl enable journal-copy""");
     if (!"off".equals(environment.get("KEELSON_AOT"))) {
-      progress.say("training the AOT caches");
-      machines.on(TEMPLATE, "/usr/lib/keelson/lib/train.sh");
+      progress.log("training the AOT caches");
+      machines.runOn(TEMPLATE, "/usr/lib/keelson/lib/train.sh");
     }
-    machines.on(TEMPLATE, "sync --file-system /var/lib");
+    machines.runOn(TEMPLATE, "sync --file-system /var/lib");
     machines.control("cut", TEMPLATE);
   }
 
   private void join(boolean witness) throws IOException, InterruptedException {
-    progress.say("starting " + (witness ? "two servers and a witness" : "three servers"));
+    progress.log("starting " + (witness ? "two servers and a witness" : "three servers"));
     var image = "install -D -t /var/lib/keelson-agent/images /mnt/probe.tar; sync --file-system /var/lib; ";
-    var printed = machines.on(1, image + "keelson init --api-virtual-address=10.0.0.100"
+    var printed = machines.runOn(1, image + "keelson init --api-virtual-address=10.0.0.100"
         + " --load-balancer-pool=10.0.0.200-10.0.0.210" + SHORT_PRESSURE);
     var ticket = TICKET.matcher(printed);
     if (!ticket.find()) {
       throw new IOException("keelson init printed no command for further servers: " + printed);
     }
     var asServer = image + "keelson join --as=server " + ticket.group(1) + SHORT_PRESSURE;
-    machines.on(2, asServer);
-    machines.on(3, witness ? "keelson join --as=witness " + ticket.group(1) : asServer);
-    machines.on(1, "cp /var/lib/keelson/pki/{admin.conf,ca.crt} /mnt");
+    machines.runOn(2, asServer);
+    machines.runOn(3, witness ? "keelson join --as=witness " + ticket.group(1) : asServer);
+    machines.runOn(1, "cp /var/lib/keelson/pki/{admin.conf,ca.crt} /mnt");
   }
 }

@@ -17,7 +17,7 @@ record Machines(Path directory) {
   static final Duration TIMEOUT = Duration.ofMinutes(15);
 
   /** The result of a command. The exit code is -1 if it timed out and was killed. */
-  record Ran(String command, int exit, String out, String err) {
+  record CommandResult(String command, int exit, String out, String err) {
     boolean succeeded() {
       return exit == 0;
     }
@@ -42,7 +42,7 @@ record Machines(Path directory) {
   }
 
   /** The directory in /proc of the machine's process 1. It is stale while the machine is off. */
-  Path init(int machine) throws IOException {
+  Path initProcess(int machine) throws IOException {
     return Path.of("/proc", Files.readString(directory.resolve("m" + machine).resolve("pid")).strip());
   }
 
@@ -50,16 +50,16 @@ record Machines(Path directory) {
     run(TIMEOUT, script(words)).check();
   }
 
-  String on(int machine, String commands) throws IOException, InterruptedException {
-    return tryOn(machine, TIMEOUT, commands).check();
+  String runOn(int machine, String commands) throws IOException, InterruptedException {
+    return tryRunOn(machine, TIMEOUT, commands).check();
   }
 
-  Ran tryOn(int machine, Duration limit, String commands) throws IOException, InterruptedException {
+  CommandResult tryRunOn(int machine, Duration limit, String commands) throws IOException, InterruptedException {
     return run(limit, script("run", machine, "bash", "-eu", "-o", "pipefail", "-c", commands));
   }
 
   /** Runs a program of this host on the machines' network. */
-  Ran outside(Duration limit, String... command) throws IOException, InterruptedException {
+  CommandResult runOutside(Duration limit, String... command) throws IOException, InterruptedException {
     return run(limit, outsideCommand(command));
   }
 
@@ -70,7 +70,7 @@ record Machines(Path directory) {
   }
 
   /** Runs kubectl against the API's virtual address. */
-  Ran kubectl(Duration limit, String... arguments) throws IOException, InterruptedException {
+  CommandResult kubectl(Duration limit, String... arguments) throws IOException, InterruptedException {
     var words = outsideCommand("env", "no_proxy=*", "NO_PROXY=*", "kubectl", "--server=https://10.0.0.100:6443",
         "--kubeconfig=" + share().resolve("admin.conf"), "--cache-dir=" + directory.resolve("kubectl-cache"));
     words.addAll(List.of(arguments));
@@ -84,14 +84,14 @@ record Machines(Path directory) {
   }
 
   /** Runs a command with its output in files, because a frozen machine would keep a pipe open. */
-  static Ran run(Duration limit, List<String> command) throws IOException, InterruptedException {
+  static CommandResult run(Duration limit, List<String> command) throws IOException, InterruptedException {
     var out = Files.createTempFile("keelson-campaign-", ".out");
     var err = Files.createTempFile("keelson-campaign-", ".err");
     var process = new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile()).start();
     try {
       process.getOutputStream().close();
       int exit = process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS) ? process.exitValue() : -1;
-      return new Ran(String.join(" ", command), exit, new String(Files.readAllBytes(out), UTF_8),
+      return new CommandResult(String.join(" ", command), exit, new String(Files.readAllBytes(out), UTF_8),
           new String(Files.readAllBytes(err), UTF_8));
     } finally {
       if (process.isAlive()) {

@@ -30,7 +30,7 @@ record Processes(Machines machines) {
     long time = CLOCK.millis();
     for (int machine : Machines.ALL) {
       try {
-        var root = machines.init(machine).resolve("root");
+        var root = machines.initProcess(machine).resolve("root");
         // While the machine is off, its PID may have been reused.
         if (Files.readString(root.resolve("etc/hostname")).equals("m" + machine + "\n")) {
           replicas.addAll(replicas(machine, root.resolve("proc")));
@@ -56,7 +56,7 @@ record Processes(Machines machines) {
         try {
           var stat = REPLICA.matcher(Files.readString(process.resolve("stat"), StandardCharsets.ISO_8859_1));
           if (stat.lookingAt()) {
-            found.add(new Replica(App.named(stat.group(2)), machine, stat.group(1) + "@" + stat.group(3)));
+            found.add(new Replica(App.ofKeyword(stat.group(2)), machine, stat.group(1) + "@" + stat.group(3)));
           }
         } catch (IOException _) {
           // The process has exited.

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 
 /** Prints what happens, with the time of day and the load average, and keeps it beside the records. */
 record Progress(RecordFiles files, Consumer<String> terminal) {
-  void say(String text) {
+  void log(String text) {
     var line = "%s [load %.0f] %s".formatted(Verdict.timeOfDay(SystemTime.CLOCK.millis()),
         ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(), text);
     terminal.accept(line);

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /** Runs {@code keelson status}, and records its results. Each run starts a JVM, so runs are kept to a minimum. */
 record StatusChecks(Machines machines, Timeline timeline, RecordFiles files, Progress progress) {
-  private static final Duration LIMIT = Duration.ofSeconds(45);
+  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(45);
   private static final long PAUSE = 12_000;
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -41,9 +41,9 @@ record StatusChecks(Machines machines, Timeline timeline, RecordFiles files, Pro
   /** Returns empty if the command failed, for example because its machine lost power. */
   Optional<Result> check(int machine) throws IOException, InterruptedException {
     long begin = CLOCK.millis();
-    var ran = machines.tryOn(machine, LIMIT, "keelson status --output=json");
+    var ran = machines.tryRunOn(machine, COMMAND_TIMEOUT, "keelson status --output=json");
     if (!List.of(0, 3, 4).contains(ran.exit())) {
-      progress.say("  status on m%d failed with %d: %s".formatted(machine, ran.exit(), ran.err().strip()));
+      progress.log("  status on m%d failed with %d: %s".formatted(machine, ran.exit(), ran.err().strip()));
       return Optional.empty();
     }
     var report = JSON.readTree(ran.out());
@@ -53,7 +53,7 @@ record StatusChecks(Machines machines, Timeline timeline, RecordFiles files, Pro
     var health = ran.succeeded() ? "healthy" : ran.exit() == 3 ? "degraded" : "down";
     var status = new Status(begin, CLOCK.millis(), machine, health, problems);
     files.append(RecordFiles.STATUS, status.line());
-    progress.say("  status on m%d: %s %s".formatted(machine, health, problems));
+    progress.log("  status on m%d: %s %s".formatted(machine, health, problems));
     return Optional.of(new Result(status, report.path("leader").asText()));
   }
 }

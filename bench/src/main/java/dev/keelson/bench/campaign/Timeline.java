@@ -35,7 +35,7 @@ final class Timeline {
 
   /** Runs the three actions, and records the time before, between and after them. */
   void record(Fault fault, Action inject, Action hold, Action heal) throws IOException, InterruptedException {
-    progress.say("  begin " + fault.name());
+    progress.log("  begin " + fault.name());
     var entry = new Active(fault, CLOCK.millis());
     active.add(entry);
     inject.run();
@@ -46,7 +46,7 @@ final class Timeline {
     files.append(RecordFiles.TIMELINE, new Span(fault.kind(), fault.machine(), fault.peer(), entry.since(), injected,
         healing, CLOCK.millis()).line());
     active.remove(entry);
-    progress.say("  end   " + fault.name());
+    progress.log("  end   " + fault.name());
   }
 
   List<Active> active() {

@@ -5,7 +5,7 @@ import dev.keelson.bench.peer.Cluster;
 import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.peer.ProcReading;
 import dev.keelson.bench.report.Comparison;
-import dev.keelson.bench.report.Page;
+import dev.keelson.bench.report.PerformancePage;
 import dev.keelson.bench.report.Report;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The settings that all parts of a comparison share. The sides take turns, so that drift affects both. */
-public record Contest(Contestant ours, Contestant theirs, Plan plan, Time time, Report report, Page page) {
+public record Contest(Contestant ours, Contestant theirs, Plan plan, Time time, Report report, PerformancePage page) {
   static final int MEMBERS = 3;
 
   private static final Duration QUIET_INTERVAL = Duration.ofMillis(500);
-  private static final Duration QUIET_MAX = Duration.ofSeconds(90);
+  private static final Duration QUIET_TIMEOUT = Duration.ofSeconds(90);
 
   /** A share of one core, well above the heartbeats of six members and well below one busy thread. */
   private static final double QUIET_SHARE = 0.25;
@@ -31,20 +31,20 @@ public record Contest(Contestant ours, Contestant theirs, Plan plan, Time time, 
     return round % 2 == 0 ? sides() : sides().reversed();
   }
 
-  public Comparison ofStores() {
+  public Comparison storeComparison() {
     return new Comparison(ours.name(), theirs.name(), report.progress());
   }
 
-  public Comparison ofControlPlanes() {
+  public Comparison controlPlaneComparison() {
     return new Comparison(ours.serverName(), theirs.serverName(), report.progress());
   }
 
   /** Prints a section, and then throws if one of its rows has failed. */
-  public void print(String heading, String method, Comparison figures) throws IOException {
-    report.table(heading, method, figures.table());
-    page.add(heading, method, figures);
-    if (!figures.failures().isEmpty()) {
-      throw new IOException("requests failed: " + String.join("; ", figures.failures()));
+  public void print(String heading, String method, Comparison results) throws IOException {
+    report.table(heading, method, results.table());
+    page.add(heading, method, results);
+    if (!results.failures().isEmpty()) {
+      throw new IOException("requests failed: " + String.join("; ", results.failures()));
     }
   }
 
@@ -53,14 +53,14 @@ public record Contest(Contestant ours, Contestant theirs, Plan plan, Time time, 
     var pids = new ArrayList<>(List.of(ProcessHandle.current().pid()));
     clusters.forEach(cluster -> pids.addAll(cluster.pids()));
     long began = time.monotonicNanos();
-    while (time.secondsSince(began) < QUIET_MAX.toSeconds()) {
+    while (time.secondsSince(began) < QUIET_TIMEOUT.toSeconds()) {
       long before = ProcReading.cpuNanosOf(pids);
       time.pause(QUIET_INTERVAL);
       if (ProcReading.cpuNanosOf(pids) - before < QUIET_SHARE * QUIET_INTERVAL.toNanos() || plan.quick()) {
         return;
       }
     }
-    throw new IOException("the members were still busy after " + QUIET_MAX.toSeconds() + " s without requests");
+    throw new IOException("the members were still busy after " + QUIET_TIMEOUT.toSeconds() + " s without requests");
   }
 
   public void progress(String line) {

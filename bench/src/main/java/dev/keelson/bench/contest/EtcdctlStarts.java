@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 public record EtcdctlStarts(Contest contest, List<Boolean> tlsModes) {
   private static final int RUNS_PER_ROUND = 2;
   private static final Set<String> ON_THE_PAGE = Set.of("get", "lock", "watch");
-  private static final Duration WAIT_MAX = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /**
    * @param line the arguments, in which %d is a new number for each run, so that no run waits for the lock of another
@@ -69,7 +69,7 @@ public record EtcdctlStarts(Contest contest, List<Boolean> tlsModes) {
     long began = contest.time().monotonicNanos();
     var process = new ProcessBuilder(command).redirectError(Redirect.INHERIT).start();
     try {
-      if (!server.awaitRequest(WAIT_MAX)) {
+      if (!server.awaitRequest(TIMEOUT)) {
         throw new IOException(String.join(" ", command) + " sent no request");
       }
       return contest.time().secondsSince(began) * 1e3;
@@ -81,7 +81,7 @@ public record EtcdctlStarts(Contest contest, List<Boolean> tlsModes) {
   private double millisToOutput(List<String> command, String expected) throws IOException, InterruptedException {
     long began = contest.time().monotonicNanos();
     var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    CompletableFuture.delayedExecutor(WAIT_MAX.toSeconds(), TimeUnit.SECONDS).execute(process::destroyForcibly);
+    CompletableFuture.delayedExecutor(TIMEOUT.toSeconds(), TimeUnit.SECONDS).execute(process::destroyForcibly);
     try (var output = process.inputReader()) {
       var first = output.readLine();
       double millis = contest.time().secondsSince(began) * 1e3;

@@ -13,25 +13,25 @@ import java.util.List;
 /** Measures how long the two remaining members accept no writes after the leader fails. */
 public record LeaderFailover(Contest contest) {
   /** Lets a restarted member connect to the other follower. */
-  private static final Duration REJOINING = Duration.ofSeconds(2);
+  private static final Duration REJOIN_DELAY = Duration.ofSeconds(2);
 
   public void run() throws IOException, InterruptedException {
-    var figures = contest.ofStores();
+    var results = contest.storeComparison();
     try (var ours = contest.start(contest.ours(), Contest.MEMBERS, false);
         var theirs = contest.start(contest.theirs(), Contest.MEMBERS, false)) {
       for (var fault : Fault.values()) {
         for (int round = 0; round < contest.plan().rounds(); round++) {
           for (var side : contest.sides(round)) {
-            contest.time().pause(REJOINING);
+            contest.time().pause(REJOIN_DELAY);
             contest.awaitQuiet(List.of(ours, theirs));
-            figures.add(side.name(), fault.title(), failOver(side.equals(contest.ours()) ? ours : theirs, fault));
+            results.add(side.name(), fault.title(), failOver(side.equals(contest.ours()) ? ours : theirs, fault));
           }
         }
       }
     }
     contest.print("Failover", """
         Seconds from a signal to the leader until one of the two other members accepts a put. Shortly after another
-        stall, Keelson waits longer for a stopped leader.""", figures);
+        stall, Keelson waits longer for a stopped leader.""", results);
   }
 
   private double failOver(Cluster cluster, Fault fault) throws IOException, InterruptedException {
@@ -47,7 +47,7 @@ public record LeaderFailover(Contest contest) {
     double seconds;
     try (var probe = new WriteProbe(new Target(others, () -> Usage.UNKNOWN, contest.time()))) {
       probe.secondsUntilWritten();
-      fault.inflict(List.of(cluster.pids().get(leader)));
+      fault.inject(List.of(cluster.pids().get(leader)));
       seconds = probe.secondsUntilWritten();
     }
     cluster.restart(leader);

@@ -34,7 +34,7 @@ public final class WarmStores implements AutoCloseable {
   }
 
   /** Returns the side's cluster, and starts it on the first call. */
-  public Cluster of(Contestant side) throws IOException, InterruptedException {
+  public Cluster clusterOf(Contestant side) throws IOException, InterruptedException {
     var cluster = clusters.get(side);
     if (cluster == null) {
       cluster = side.hasV2()
@@ -49,30 +49,30 @@ public final class WarmStores implements AutoCloseable {
   public void compare(List<Batch> batches) throws IOException, InterruptedException {
     var plan = contest.plan();
     int passes = warmUp(batches);
-    var figures = contest.ofStores();
+    var results = contest.storeComparison();
     for (int round = 0; round < plan.rounds(); round++) {
       contest.progress("round %d of %d".formatted(round + 1, plan.rounds()));
       for (var side : contest.sides(round)) {
-        figures.addDetail(side.name(), "revision before the round", Double.parseDouble(compact(of(side))));
+        results.addDetail(side.name(), "revision before the round", Double.parseDouble(compact(clusterOf(side))));
       }
       var peaks = new HashMap<String, Memory>();
       for (var batch : batches) {
         for (var side : contest.sides(round)) {
-          figures.addLoad(side.name(), batch.load().title(), measure(batch, of(side).target()));
-          peaks.merge(side.name(), Memory.of(of(side).pids()), Memory::max);
+          results.addLoad(side.name(), batch.load().title(), measure(batch, clusterOf(side).target()));
+          peaks.merge(side.name(), Memory.of(clusterOf(side).pids()), Memory::max);
         }
       }
-      peaks.forEach((side, peak) -> peak.dividedBy(Contest.MEMBERS).addTo(figures, side, "under load"));
+      peaks.forEach((side, peak) -> peak.dividedBy(Contest.MEMBERS).addTo(results, side, "under load"));
     }
     contest.print("Three warmed-up members" + Contest.suffix(tls), """
         Operations per second, after %d passes of all workloads. The history is compacted before each round. Memory is
-        that of one member, and the highest at the end of any workload.""".formatted(passes), figures);
+        that of one member, and the highest at the end of any workload.""".formatted(passes), results);
   }
 
   /** Returns the number of passes, which is the same for both sides. */
   private int warmUp(List<Batch> batches) throws IOException, InterruptedException {
     for (var side : contest.sides()) {
-      Dataset.fill(side.name(), of(side).target());
+      Dataset.fill(side.name(), clusterOf(side).target());
     }
     awaitQuiet();
     long began = contest.time().monotonicNanos();
@@ -81,7 +81,7 @@ public final class WarmStores implements AutoCloseable {
       passes++;
       for (var batch : batches) {
         for (var side : contest.sides()) {
-          var outcome = batch.send(of(side).target(), contest.plan().scale());
+          var outcome = batch.send(clusterOf(side).target(), contest.plan().scale());
           // The compaction before the first round evens out what a failed put leaves different.
           var result = outcome.errors() > 0
               ? "FAILED: " + outcome.error()

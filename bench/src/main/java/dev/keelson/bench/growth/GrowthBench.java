@@ -9,8 +9,8 @@ import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.peer.Cluster;
 import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.peer.KubeCluster;
-import dev.keelson.bench.peer.Peer;
 import dev.keelson.bench.peer.Programs;
+import dev.keelson.bench.peer.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +31,7 @@ public final class GrowthBench {
 
   private final Contestant side;
   private final Path etcdctl;
-  private final Path under;
+  private final Path dataParent;
   private final Sizes sizes;
   private final Time time;
   private final Consumer<String> progress;
@@ -43,10 +43,11 @@ public final class GrowthBench {
   public record Sizes(List<Integer> keys, List<Integer> watchers, List<Integer> objects, int megabytes) {}
 
   /** The etcdctl is the same for all sides, so that only the members differ. */
-  public GrowthBench(Contestant side, Path etcdctl, Path under, Sizes sizes, Time time, Consumer<String> progress) {
+  public GrowthBench(Contestant side, Path etcdctl, Path dataParent, Sizes sizes, Time time,
+      Consumer<String> progress) {
     this.side = side;
     this.etcdctl = etcdctl;
-    this.under = under;
+    this.dataParent = dataParent;
     this.sizes = sizes;
     this.time = time;
     this.progress = progress;
@@ -63,8 +64,8 @@ public final class GrowthBench {
     return steps;
   }
 
-  private void keys(Peer store) throws IOException, InterruptedException {
-    try (var cluster = Cluster.start(store, 1, under, time, NO_QUOTA)) {
+  private void keys(ServerProgram store) throws IOException, InterruptedException {
+    try (var cluster = Cluster.start(store, 1, dataParent, time, NO_QUOTA)) {
       int written = 0;
       double seconds = 0;
       for (int keys : sizes.keys()) {
@@ -85,8 +86,8 @@ public final class GrowthBench {
     }
   }
 
-  private void watchers(Peer store) throws IOException, InterruptedException {
-    try (var cluster = Cluster.start(store, 1, under, time)) {
+  private void watchers(ServerProgram store) throws IOException, InterruptedException {
+    try (var cluster = Cluster.start(store, 1, dataParent, time)) {
       for (int watchers : sizes.watchers()) {
         var outcome = Workloads.watch(watchers).run(cluster.target(), WINDOW).orFail("watching");
         add("watchers: one event each", watchers, watchers / outcome.operationsPerSecond(), outcome.pssBytesMax());
@@ -95,7 +96,7 @@ public final class GrowthBench {
   }
 
   private void objects() throws IOException, InterruptedException {
-    try (var cluster = KubeCluster.start(side.server().orElseThrow().program(), 1, under, time)) {
+    try (var cluster = KubeCluster.start(side.server().orElseThrow().program(), 1, dataParent, time)) {
       var loads = ApiLoads.prepare(cluster);
       double seconds = 0;
       for (int objects : sizes.objects()) {
@@ -109,9 +110,9 @@ public final class GrowthBench {
     }
   }
 
-  private void large(Peer store) throws IOException, InterruptedException {
+  private void large(ServerProgram store) throws IOException, InterruptedException {
     int values = (int) (sizes.megabytes() * 1_000_000L / Dataset.LARGE_BYTES);
-    try (var cluster = Cluster.start(store, 1, under, time, NO_QUOTA)) {
+    try (var cluster = Cluster.start(store, 1, dataParent, time, NO_QUOTA)) {
       long began = time.monotonicNanos();
       Dataset.fillLarge(store.name(), cluster.target(), values, 0);
       add("values of 64 KB: write", values, time.secondsSince(began), cluster.target());
@@ -128,9 +129,9 @@ public final class GrowthBench {
 
   private void etcdctl(Cluster cluster, String work, int count, String... words)
       throws IOException, InterruptedException {
-    var patient = Stream.concat(Stream.of("--command-timeout=1h"), Stream.of(words)).toArray(String[]::new);
+    var arguments = Stream.concat(Stream.of("--command-timeout=1h"), Stream.of(words)).toArray(String[]::new);
     long began = time.monotonicNanos();
-    Programs.run(cluster.etcdctl(etcdctl, patient));
+    Programs.run(cluster.etcdctl(etcdctl, arguments));
     add("values of 64 KB: " + work, count, time.secondsSince(began), cluster.target());
   }
 

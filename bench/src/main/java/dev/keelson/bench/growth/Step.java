@@ -11,10 +11,10 @@ public record Step(String work, int count, double seconds, long pssBytes) {
         steps.stream().map(Step::cells).toList());
   }
 
-  public void addTo(Comparison figures, String side) {
+  public void addTo(Comparison results, String side) {
     var title = "%s, %,d".formatted(work, count);
-    figures.add(side, title + ", ms", seconds * 1e3);
-    figures.add(side, title + ", PSS MB", pssBytes / 1e6);
+    results.add(side, title + ", ms", seconds * 1e3);
+    results.add(side, title + ", PSS MB", pssBytes / 1e6);
   }
 
   List<String> cells() {

@@ -20,11 +20,11 @@ public final class ApiLoads {
   private static final int INSTALLERS = 4;
   private static final String DISCOVERY = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
   private static final int OBJECT_BYTES_MIN = 600;
-  private static final Duration FILL_MAX = Duration.ofMinutes(10);
+  private static final Duration FILL_TIMEOUT = Duration.ofMinutes(10);
 
   private final ApiServers servers;
-  private final AtomicInteger kept = new AtomicInteger();
-  private final AtomicInteger passing = new AtomicInteger();
+  private final AtomicInteger keptCount = new AtomicInteger();
+  private final AtomicInteger temporaryCount = new AtomicInteger();
 
   private ApiLoads(ApiServers servers) {
     this.servers = servers;
@@ -32,17 +32,17 @@ public final class ApiLoads {
 
   /** Creates what the workloads need. */
   public static ApiLoads prepare(ApiServers servers) throws IOException, InterruptedException {
-    Setup.letReaderRead(servers);
+    Setup.grantReader(servers);
     return new ApiLoads(servers);
   }
 
   public CountedLoad creates() {
-    return of("creates", servers, CONNECTIONS, _ -> Scripts.creates(kept));
+    return of("creates", servers, CONNECTIONS, _ -> Scripts.creates(keptCount));
   }
 
   /** Deletes each object after creating it, so the data does not grow. */
   public CountedLoad createsAndDeletes() {
-    return of("creates and deletes", servers, CONNECTIONS, _ -> Scripts.createsAndDeletes(passing));
+    return of("creates and deletes", servers, CONNECTIONS, _ -> Scripts.createsAndDeletes(temporaryCount));
   }
 
   Workload gets(String accept) {
@@ -55,33 +55,34 @@ public final class ApiLoads {
   }
 
   Workload lists(String accept) {
-    return of("lists", servers, 1, _ -> Scripts.lists(accept, kept.get() * OBJECT_BYTES_MIN));
+    return of("lists", servers, 1, _ -> Scripts.lists(accept, keptCount.get() * OBJECT_BYTES_MIN));
   }
 
   /** Creates objects until at least the given number exists, and returns the actual number. */
   public int fill(int objects) throws IOException, InterruptedException {
-    of("filling", servers, CONNECTIONS, _ -> Scripts.fills(kept, objects)).runOut(servers.target(), FILL_MAX);
-    return kept.get();
+    of("filling", servers, CONNECTIONS, _ -> Scripts.fills(keptCount, objects))
+        .runToCompletion(servers.target(), FILL_TIMEOUT);
+    return keptCount.get();
   }
 
-  /** Creates all {@link Definitions} from a few concurrent clients, and waits until they are served. */
-  void define() throws IOException, InterruptedException {
+  /** Creates all {@link LargeCrds} from a few concurrent clients, and waits until they are served. */
+  void createCrds() throws IOException, InterruptedException {
     var defined = new AtomicInteger();
     of("defining", servers, INSTALLERS,
-        _ -> Scripts.fills(defined, Definitions.COUNT, Definitions.PATH, Definitions::json))
-        .runOut(servers.target(), FILL_MAX);
-    of("waiting for the CRDs", servers, 1, _ -> Scripts.awaits(Definitions.COUNT, Definitions::objectsPath))
-        .runOut(servers.target(), FILL_MAX);
+        _ -> Scripts.fills(defined, LargeCrds.COUNT, LargeCrds.PATH, LargeCrds::json))
+        .runToCompletion(servers.target(), FILL_TIMEOUT);
+    of("waiting for the CRDs", servers, 1, _ -> Scripts.awaits(LargeCrds.COUNT, LargeCrds::objectsPath))
+        .runToCompletion(servers.target(), FILL_TIMEOUT);
   }
 
   /** Requests aggregated discovery, as kubectl does. */
   Workload discovery() {
-    return of("discovery", servers, 1, _ -> Scripts.reads("/apis", DISCOVERY, Definitions.COUNT * 100));
+    return of("discovery", servers, 1, _ -> Scripts.reads("/apis", DISCOVERY, LargeCrds.COUNT * 100));
   }
 
   /** Requests the OpenAPI document of one group of CRDs. */
   Workload openApi() {
-    var path = "/openapi/v3/apis/" + Definitions.group(0) + "/v1";
+    var path = "/openapi/v3/apis/" + LargeCrds.group(0) + "/v1";
     return of("OpenAPI", servers, 1, _ -> Scripts.reads(path, Scripts.JSON, 4_000_000));
   }
 
@@ -92,7 +93,7 @@ public final class ApiLoads {
   static Supplier<HttpConnections> connections(ApiServers servers) {
     return () -> {
       try {
-        return HttpConnections.secure(servers.authorities());
+        return HttpConnections.secure(servers.caFile());
       } catch (SSLException broken) {
         throw new UncheckedIOException(broken);
       }

@@ -1,8 +1,8 @@
 package dev.keelson.bench.kube;
 
 import dev.keelson.base.time.Time;
-import dev.keelson.bench.contest.Settling;
-import dev.keelson.bench.kube.KubeBench.Choice;
+import dev.keelson.bench.contest.JitWarmUp;
+import dev.keelson.bench.kube.KubeBench.BenchSettings;
 import dev.keelson.bench.measure.Outcome;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.measure.Workload;
@@ -24,19 +24,19 @@ import org.HdrHistogram.Histogram;
  * owns all fields, and the thread "flood" runs the flood.
  */
 final class FairnessBench {
-  private static final List<String> HEAD = List.of("fairness, flood: victim", "flood/s",
+  private static final List<String> HEADINGS = List.of("fairness, flood: victim", "flood/s",
       "p50 alone ms", "p50 ms", "p50 ratio", "p99 alone ms", "p99 ms", "p99 ratio", "samples");
   private static final int CONNECTIONS = 50;
   private static final int LISTED_OBJECTS = 5_000;
   private static final String CREATED = "/api/v1/namespaces/kube-public/configmaps";
   private static final String LISTED = "/api/v1/namespaces/kube-node-lease/configmaps";
-  private static final Duration FILL_MAX = Duration.ofMinutes(5);
-  private static final Duration LEAD = Duration.ofSeconds(1);
+  private static final Duration FILL_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration WARM_UP = Duration.ofSeconds(1);
 
   /** The victims take turns, so they never delay each other. */
   private static final Duration BETWEEN_REQUESTS = Duration.ofMillis(2);
 
-  private final Choice choice;
+  private final BenchSettings options;
   private final Window window;
   private final Time time;
   private final Consumer<String> progress;
@@ -45,9 +45,9 @@ final class FairnessBench {
 
   private record Flooded(List<Histogram> latencies, Outcome flood) {}
 
-  FairnessBench(Choice choice, Time time, Consumer<String> progress) {
-    this.choice = choice;
-    this.window = new Window(LEAD, choice.window().measured().dividedBy(2));
+  FairnessBench(BenchSettings options, Time time, Consumer<String> progress) {
+    this.options = options;
+    this.window = new Window(WARM_UP, options.window().measured().dividedBy(2));
     this.time = time;
     this.progress = progress;
   }
@@ -55,12 +55,12 @@ final class FairnessBench {
   Table run() throws IOException, InterruptedException {
     run(true);
     run(false);
-    return new Table(HEAD, rows);
+    return new Table(HEADINGS, rows);
   }
 
   private void run(boolean fairness) throws IOException, InterruptedException {
     try (var cluster = KubeCluster.start(
-            choice.program(), 1, choice.under(), time, "--enable-priority-and-fairness=" + fairness);
+            options.program(), 1, options.under(), time, "--enable-priority-and-fairness=" + fairness);
         var connections = ApiLoads.connections(cluster).get()) {
       prepare(cluster);
       var victims = List.of(Victim.heartbeat(time), Victim.leaderElection(time), Victim.kubectlGet(time));
@@ -83,13 +83,13 @@ final class FairnessBench {
 
   private void prepare(KubeCluster cluster) throws IOException, InterruptedException {
     var loads = ApiLoads.prepare(cluster);
-    Setup.letDoEverything(cluster, "flooder", "system:kube-scheduler");
+    Setup.grantClusterAdmin(cluster, "flooder", "system:kube-scheduler");
     var filled = new AtomicInteger();
     ApiLoads.of("filling", cluster, CONNECTIONS,
         _ -> Scripts.fills(filled, LISTED_OBJECTS, LISTED, number -> Scripts.configMap("listed-" + number)))
-        .runOut(cluster.target(), FILL_MAX);
-    if (choice.settled()) {
-      new Settling(List.of(loads.createsAndDeletes(), loads.gets(Scripts.JSON)), time, progress)
+        .runToCompletion(cluster.target(), FILL_TIMEOUT);
+    if (options.settled()) {
+      new JitWarmUp(List.of(loads.createsAndDeletes(), loads.gets(Scripts.JSON)), time, progress)
           .run("fairness", cluster.target());
     }
   }
@@ -120,7 +120,7 @@ final class FairnessBench {
     // Without a sample, a victim that was delayed beyond the window would show a latency of 0.
     while (time.monotonicNanos() < from + window.measured().toNanos() || latencies.getFirst().getTotalCount() == 0) {
       for (int i = 0; i < victims.size(); i++) {
-        long took = victims.get(i).ask();
+        long took = victims.get(i).timeRequest();
         if (time.monotonicNanos() >= from) {
           latencies.get(i).recordValue(took);
         }

@@ -6,8 +6,8 @@ import dev.keelson.bench.measure.Work;
 import dev.keelson.bench.peer.Cluster;
 import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.peer.HollowNodes;
+import dev.keelson.bench.peer.IdleUsage;
 import dev.keelson.bench.peer.KubeCluster;
-import dev.keelson.bench.peer.Rest;
 import dev.keelson.bench.report.Comparison;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,19 +44,19 @@ public record FleetBench(Path program, Path under, int nodes, int pods, Window i
         Churn.PODS_PER_SECOND);
   }
 
-  public void run(Contestant side, Comparison figures) throws IOException, InterruptedException {
+  public void run(Contestant side, Comparison results) throws IOException, InterruptedException {
     var name = side.serverName();
     try (var plane = side.startControlPlane(1, under, time)) {
       long began = time.monotonicNanos();
       try (var _ = HollowNodes.start(program, nodes, plane.kubeconfig(0), under, time, CONCURRENT)) {
-        figures.add(name, "nodes registered, s", time.secondsSince(began));
+        results.add(name, "nodes registered, s", time.secondsSince(began));
         progress.accept("measuring " + name + " at rest");
-        var rest = Rest.measure(plane.pids(0), under, idle, time);
-        figures.add(name, "idle nodes: % of a core", rest.cpuPercent());
-        rest.diskMegabytesPerHour().ifPresent(rate -> figures.add(name, "idle nodes: disk writes, MB per hour", rate));
-        figures.add(name, "idle nodes: private MB", rest.memory().privateBytes() / 1e6);
+        var rest = IdleUsage.measure(plane.pids(0), under, idle, time);
+        results.add(name, "idle nodes: % of a core", rest.cpuPercent());
+        rest.diskMegabytesPerHour().ifPresent(rate -> results.add(name, "idle nodes: disk writes, MB per hour", rate));
+        results.add(name, "idle nodes: private MB", rest.memory().privateBytes() / 1e6);
         if (pods > 0) {
-          try (var run = new FleetRun(this, plane, (title, value) -> figures.add(name, title, value))) {
+          try (var run = new FleetRun(this, plane, (title, value) -> results.add(name, title, value))) {
             run.measure();
           }
         }

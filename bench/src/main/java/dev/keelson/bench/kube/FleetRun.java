@@ -35,7 +35,7 @@ final class FleetRun implements AutoCloseable {
   private static final int PENDING_MAX = 1_000;
   /** A single client would be throttled as a flood. The number is prime, so each gets every kind of request. */
   private static final int CLIENTS = 23;
-  private static final Duration STEP_MAX = Duration.ofMinutes(5);
+  private static final Duration STEP_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration SETTLING = Duration.ofSeconds(10);
   private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(10);
   private static final Duration BETWEEN_PROBES = Duration.ofMillis(100);
@@ -43,23 +43,23 @@ final class FleetRun implements AutoCloseable {
 
   private final FleetBench plan;
   private final ControlPlane plane;
-  private final ObjDoubleConsumer<String> figures;
+  private final ObjDoubleConsumer<String> results;
   private final Time time;
   private final List<HttpsTransport> clients;
-  private final PodCensus census;
+  private final PodCounter census;
   private final NodeWatches watches;
   private int creations;
   private int created;
   private long privateBytesMax;
 
-  FleetRun(FleetBench plan, ControlPlane plane, ObjDoubleConsumer<String> figures) throws IOException {
+  FleetRun(FleetBench plan, ControlPlane plane, ObjDoubleConsumer<String> results) throws IOException {
     this.plan = plan;
     this.plane = plane;
-    this.figures = figures;
+    this.results = results;
     this.time = plan.time();
     var config = Kubeconfig.read(plane.kubeconfig(0));
     this.clients = IntStream.range(0, CLIENTS).mapToObj(i -> new HttpsTransport(config, "bench-" + i)).toList();
-    this.census = new PodCensus(time, plan.progress());
+    this.census = new PodCounter(time, plan.progress());
     this.watches = new NodeWatches(config, plan.nodes(), census::changed);
   }
 
@@ -70,9 +70,9 @@ final class FleetRun implements AutoCloseable {
     time.pause(SETTLING);
     replace();
     if (pauses.isPresent()) {
-      figures.accept("longest pause, s", pauses.get().longest().toNanos() / 1e9);
+      results.accept("longest pause, s", pauses.get().longest().toNanos() / 1e9);
     }
-    figures.accept("highest private MB", noteMemory() / 1e6);
+    results.accept("highest private MB", peakMemory() / 1e6);
     restart();
   }
 
@@ -80,9 +80,9 @@ final class FleetRun implements AutoCloseable {
     long cpu = ProcReading.cpuNanosOf(plane.pids(0));
     long began = time.monotonicNanos();
     int pods = rollOut(FleetWorkload.of(plan.pods()));
-    figures.accept("rollout: pods", pods);
-    figures.accept("rollout: pods per second", pods / time.secondsSince(began));
-    figures.accept("rollout: CPU for a pod, ms", (ProcReading.cpuNanosOf(plane.pids(0)) - cpu) / 1e6 / pods);
+    results.accept("rollout: pods", pods);
+    results.accept("rollout: pods per second", pods / time.secondsSince(began));
+    results.accept("rollout: CPU for a pod, ms", (ProcReading.cpuNanosOf(plane.pids(0)) - cpu) / 1e6 / pods);
   }
 
   /** Creates the applications for as long as the plan allows, and returns the number of their pods once they run. */
@@ -95,7 +95,7 @@ final class FleetRun implements AutoCloseable {
       if (time.secondsSince(began) > plan.rolloutMax().toSeconds()) {
         break;
       }
-      census.awaitAtLeast(created - PENDING_MAX, STEP_MAX);
+      census.awaitAtLeast(created - PENDING_MAX, STEP_TIMEOUT);
       pending.add(create(application));
       // A namespace's first application creates the namespace, so the others wait for it.
       while (pending.size() >= (application.isFirst() ? 1 : CLIENTS)) {
@@ -104,13 +104,13 @@ final class FleetRun implements AutoCloseable {
       if (time.secondsSince(reported) > BETWEEN_REPORTS.toSeconds()) {
         reported = time.monotonicNanos();
         plan.progress().accept(
-            "  %.0f s: %s, up to %,d MB".formatted(time.secondsSince(began), census.count(), noteMemory() / 1_000_000));
+            "  %.0f s: %s, up to %,d MB".formatted(time.secondsSince(began), census.count(), peakMemory() / 1_000_000));
       }
     }
     for (var creation : pending) {
       await(creation);
     }
-    census.await(created, STEP_MAX);
+    census.await(created, STEP_TIMEOUT);
     return created - before;
   }
 
@@ -128,7 +128,7 @@ final class FleetRun implements AutoCloseable {
     }
   }
 
-  private long noteMemory() throws IOException {
+  private long peakMemory() throws IOException {
     privateBytesMax = Math.max(privateBytesMax, Memory.of(plane.pids(0)).privateBytes());
     return privateBytesMax;
   }
@@ -143,48 +143,48 @@ final class FleetRun implements AutoCloseable {
     long began = time.monotonicNanos();
     var churn = new Churn(clients, time);
     churn.run(pods.subList(0, replaced), pods.subList(replaced, pods.size()));
-    figures.accept("replacing: % of a core",
+    results.accept("replacing: % of a core",
         (ProcReading.cpuNanosOf(plane.pids(0)) - cpu) / 1e7 / time.secondsSince(began));
-    figures.accept("replacing: failed requests", churn.failures.get());
+    results.accept("replacing: failed requests", churn.failures.get());
     addPercentile("writes", churn.writes);
     addPercentile("gets", churn.gets);
     addPercentile("lists of a namespace", churn.lists);
-    census.await(created, STEP_MAX);
+    census.await(created, STEP_TIMEOUT);
     // A pod's start does not show a ReplicaSet that was late in creating it.
-    figures.accept("replacing: pods per second", starts.getTotalCount() / time.secondsSince(began));
+    results.accept("replacing: pods per second", starts.getTotalCount() / time.secondsSince(began));
     addPercentile("pod starts", starts);
   }
 
   private void addPercentile(String what, Histogram nanos) {
-    figures.accept("replacing: p99 of " + what + ", s", nanos.getValueAtPercentile(99) / 1e9);
+    results.accept("replacing: p99 of " + what + ", s", nanos.getValueAtPercentile(99) / 1e9);
   }
 
   private void restart() throws IOException, InterruptedException {
     long began = time.monotonicNanos();
     plane.restart(0);
     var client = new RestClient(clients.getFirst());
-    repeat(began, () -> {
+    retry(began, () -> {
       if (clients.getFirst().send(new Transport.Request("GET", "/readyz", "", new byte[0])).status() != 200) {
         throw Refusals.unavailable("/readyz fails");
       }
     });
-    figures.accept("restart to ready, s", time.secondsSince(began));
+    results.accept("restart to ready, s", time.secondsSince(began));
     created += AFTER_RESTART.pods();
-    repeat(began, () -> AFTER_RESTART.create(client));
-    census.await(created, STEP_MAX);
-    figures.accept("restart to " + AFTER_RESTART.pods() + " new pods Running, s", time.secondsSince(began));
-    figures.accept("after the restart: private MB", Memory.of(plane.pids(0)).privateBytes() / 1e6);
+    retry(began, () -> AFTER_RESTART.create(client));
+    census.await(created, STEP_TIMEOUT);
+    results.accept("restart to " + AFTER_RESTART.pods() + " new pods Running, s", time.secondsSince(began));
+    results.accept("after the restart: private MB", Memory.of(plane.pids(0)).privateBytes() / 1e6);
   }
 
   /** Retries the request, because a restarted server is busy with all nodes at once. */
-  private void repeat(long restarted, Runnable request) throws IOException, InterruptedException {
+  private void retry(long restarted, Runnable request) throws IOException, InterruptedException {
     while (true) {
       try {
         request.run();
         return;
       } catch (Refusal | Unreachable failed) {
-        if (time.secondsSince(restarted) > STEP_MAX.toSeconds()) {
-          throw new IOException("requests still fail " + STEP_MAX.toSeconds() + " s after the restart", failed);
+        if (time.secondsSince(restarted) > STEP_TIMEOUT.toSeconds()) {
+          throw new IOException("requests still fail " + STEP_TIMEOUT.toSeconds() + " s after the restart", failed);
         }
         time.pause(BETWEEN_PROBES);
       }

@@ -23,9 +23,9 @@ final class FleetWorkload {
   record Application(String namespace, String name, int pods, boolean hasService, boolean isFirst) {
     void create(ApiClient client) {
       if (isFirst) {
-        var made = Namespace.empty();
-        made.editMetadata().setName(namespace);
-        client.createIfAbsent(Namespace.TYPE, "", made);
+        var created = Namespace.empty();
+        created.editMetadata().setName(namespace);
+        client.createIfAbsent(Namespace.TYPE, "", created);
       }
       if (hasService) {
         client.createIfAbsent(ResourceTypes.SERVICES, namespace, Manifests.service(name));
@@ -37,18 +37,18 @@ final class FleetWorkload {
   /** Returns applications with exactly this many pods in total, in order of creation. */
   static List<Application> of(int pods) {
     var all = new ArrayList<Application>();
-    for (int made = 0; made < pods; made += all.getLast().pods()) {
-      int size = Math.min(size(made % BLOCK_PODS), pods - made);
-      all.add(new Application("fleet-" + made / NAMESPACE_PODS, "app-" + all.size(), size, all.size() % 2 == 0,
-          made % NAMESPACE_PODS == 0));
+    for (int created = 0; created < pods; created += all.getLast().pods()) {
+      int size = Math.min(size(created % BLOCK_PODS), pods - created);
+      all.add(new Application("fleet-" + created / NAMESPACE_PODS, "app-" + all.size(), size, all.size() % 2 == 0,
+          created % NAMESPACE_PODS == 0));
     }
     return all;
   }
 
-  private static int size(int madeInBlock) {
-    if (madeInBlock == 0) {
+  private static int size(int createdInBlock) {
+    if (createdInBlock == 0) {
       return LARGE;
     }
-    return madeInBlock + MEDIUM <= BLOCK_PODS / 2 ? MEDIUM : SMALL;
+    return createdInBlock + MEDIUM <= BLOCK_PODS / 2 ? MEDIUM : SMALL;
   }
 }

@@ -1,8 +1,8 @@
 package dev.keelson.bench.kube;
 
 import dev.keelson.base.time.Time;
-import dev.keelson.bench.contest.Settling;
-import dev.keelson.bench.kube.KubeBench.Choice;
+import dev.keelson.bench.contest.JitWarmUp;
+import dev.keelson.bench.kube.KubeBench.BenchSettings;
 import dev.keelson.bench.measure.Outcome;
 import dev.keelson.bench.peer.KubeCluster;
 import java.io.IOException;
@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Compares the create rates of a server with object history and one without. They take turns to cancel out drift. */
-record HistoryBench(Choice choice, Time time, Consumer<String> progress) {
+record HistoryBench(BenchSettings choice, Time time, Consumer<String> progress) {
   /** Odd, so that there is a median. */
   private static final int ROUNDS = 5;
 
   /** Lets the server that was measured last finish its background work. */
   private static final Duration PAUSE = Duration.ofSeconds(3);
 
-  void run(Consumer<Line> report) throws IOException, InterruptedException {
+  void run(Consumer<ReportRow> report) throws IOException, InterruptedException {
     try (var on = KubeCluster.start(choice.program(), 1, choice.under(), time);
         var off = KubeCluster.start(choice.program(), 1, choice.under(), time, "--history-retention=0")) {
       var with = new Side("with history", on, ApiLoads.prepare(on), new ArrayList<>());
@@ -28,7 +28,7 @@ record HistoryBench(Choice choice, Time time, Consumer<String> progress) {
       var sides = List.of(with, without);
       if (choice.settled()) {
         for (var side : sides) {
-          new Settling(List.of(side.loads().createsAndDeletes()), time, progress)
+          new JitWarmUp(List.of(side.loads().createsAndDeletes()), time, progress)
               .run(side.title(), side.cluster().target());
         }
       }
@@ -37,12 +37,12 @@ record HistoryBench(Choice choice, Time time, Consumer<String> progress) {
           time.pause(PAUSE);
           var outcome = side.loads().creates().run(side.cluster().target(), choice.window()).orFail(side.title());
           side.outcomes().add(outcome);
-          progress.accept(String.join("  ", Line.of(side.title(), outcome).cells()));
+          progress.accept(String.join("  ", ReportRow.of(side.title(), outcome).cells()));
         }
       }
-      sides.forEach(side -> report.accept(Line.of("creates " + side.title() + ", median", side.median())));
+      sides.forEach(side -> report.accept(ReportRow.of("creates " + side.title() + ", median", side.median())));
       double cost = 1 - with.median().operationsPerSecond() / without.median().operationsPerSecond();
-      report.accept(Line.of("history: loss of the create rate", "%.1f %%".formatted(cost * 100)));
+      report.accept(ReportRow.of("history: loss of the create rate", "%.1f %%".formatted(cost * 100)));
     }
   }
 

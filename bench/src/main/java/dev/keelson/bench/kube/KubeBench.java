@@ -1,7 +1,7 @@
 package dev.keelson.bench.kube;
 
 import dev.keelson.base.time.Time;
-import dev.keelson.bench.contest.Settling;
+import dev.keelson.bench.contest.JitWarmUp;
 import dev.keelson.bench.measure.Outcome;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.measure.Workload;
@@ -19,35 +19,35 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Runs the API server benchmarks in sequence on the main thread. Members are warmed up first if {@link Choice#settled}
- * is set. Creates on three members are also measured cold.
+ * Runs the API server benchmarks in sequence on the main thread. Members are warmed up first if
+ * {@link BenchSettings#settled} is set. Creates on three members are also measured cold.
  */
 public final class KubeBench {
   private static final int OBJECTS = 56_000;
   private static final int WATCHERS = 1_000;
   private static final Duration BETWEEN_EVENTS = Duration.ofMillis(10);
   private static final Duration IDLE = Duration.ofSeconds(10);
-  private static final Set<Part> OF_ONE_MEMBER = Set.of(Part.IDLE, Part.CREATES, Part.GETS, Part.LIST, Part.WATCH);
+  private static final Set<Part> ONE_MEMBER_PARTS = Set.of(Part.IDLE, Part.CREATES, Part.GETS, Part.LIST, Part.WATCH);
 
-  private final Choice choice;
+  private final BenchSettings settings;
   private final Time time;
   private final Consumer<String> progress;
-  private final List<Line> lines = new ArrayList<>();
+  private final List<ReportRow> lines = new ArrayList<>();
 
   public enum Part { IDLE, CREATES, GETS, LIST, WATCH, THREE, DEFINITIONS, HISTORY, FAIRNESS }
 
   /** What to measure. With {@code settled}, members are first warmed up until the JIT compilers are idle. */
-  public record Choice(Path program, Path under, Window window, boolean settled, Set<Part> parts) {}
+  public record BenchSettings(Path program, Path under, Window window, boolean settled, Set<Part> parts) {}
 
-  public KubeBench(Choice choice, Time time, Consumer<String> progress) {
-    this.choice = choice;
+  public KubeBench(BenchSettings settings, Time time, Consumer<String> progress) {
+    this.settings = settings;
     this.time = time;
     this.progress = progress;
   }
 
   /** Runs the chosen parts, and returns their tables. */
   public List<Table> run() throws IOException, InterruptedException {
-    if (!Collections.disjoint(choice.parts(), OF_ONE_MEMBER)) {
+    if (!Collections.disjoint(settings.parts(), ONE_MEMBER_PARTS)) {
       oneMember();
     }
     if (wants(Part.THREE)) {
@@ -57,24 +57,24 @@ public final class KubeBench {
       definitions();
     }
     if (wants(Part.HISTORY)) {
-      new HistoryBench(choice, time, progress).run(this::add);
+      new HistoryBench(settings, time, progress).run(this::add);
     }
     var tables = new ArrayList<Table>();
     if (!lines.isEmpty()) {
-      tables.add(new Table(Line.HEAD, lines.stream().map(Line::cells).toList()));
+      tables.add(new Table(ReportRow.HEADINGS, lines.stream().map(ReportRow::cells).toList()));
     }
     if (wants(Part.FAIRNESS)) {
-      tables.add(new FairnessBench(choice, time, progress).run());
+      tables.add(new FairnessBench(settings, time, progress).run());
     }
     return tables;
   }
 
   private void oneMember() throws IOException, InterruptedException {
     var began = time.monotonicNanos();
-    try (var cluster = KubeCluster.start(choice.program(), 1, choice.under(), time)) {
-      add(Line.ofSeconds("first start to /readyz", time.secondsSince(began)));
+    try (var cluster = KubeCluster.start(settings.program(), 1, settings.under(), time)) {
+      add(ReportRow.ofSeconds("first start to /readyz", time.secondsSince(began)));
       var loads = ApiLoads.prepare(cluster);
-      settle("one member", cluster, loads);
+      warmUpJit("one member", cluster, loads);
       if (wants(Part.IDLE)) {
         idle("idle, one member", cluster);
       }
@@ -98,11 +98,11 @@ public final class KubeBench {
   }
 
   private void threeMembers() throws IOException, InterruptedException {
-    try (var cluster = KubeCluster.start(choice.program(), 3, choice.under(), time)) {
+    try (var cluster = KubeCluster.start(settings.program(), 3, settings.under(), time)) {
       var loads = ApiLoads.prepare(cluster);
       measure("creates of 600 bytes, three members, first 30 s", cluster, loads.creates());
-      if (choice.settled()) {
-        settle("three members", cluster, loads);
+      if (settings.settled()) {
+        warmUpJit("three members", cluster, loads);
         measure("creates of 600 bytes, three members", cluster, loads.creates());
       }
       idle("idle, one of three", cluster);
@@ -110,51 +110,51 @@ public final class KubeBench {
   }
 
   private void definitions() throws IOException, InterruptedException {
-    try (var cluster = KubeCluster.start(choice.program(), 3, choice.under(), time)) {
+    try (var cluster = KubeCluster.start(settings.program(), 3, settings.under(), time)) {
       var loads = ApiLoads.prepare(cluster);
       var pauses = Pauses.record(cluster.members());
       long leaders = cluster.members().leadersSeen();
       long before = cluster.target().usage().get().pssBytesMax();
       var began = time.monotonicNanos();
-      loads.define();
-      add(Line.ofSeconds(Definitions.COUNT + " CRDs of 200 KB, three members",
+      loads.createCrds();
+      add(ReportRow.ofSeconds(LargeCrds.COUNT + " CRDs of 200 KB, three members",
           time.secondsSince(began)));
       measure("discovery", cluster, loads.discovery());
       var last = measure("OpenAPI v3 of a group, 5 MB", cluster, loads.openApi());
-      add(Line.ofMegabytes("PSS growth of a member", last.pssBytesMax() - before));
-      add(Line.of("longest JVM pause of a member", pauses.longest().toMillis() + " ms"));
-      add(Line.of("leader changes", Long.toString(cluster.members().leadersSeen() - leaders)));
+      add(ReportRow.ofMegabytes("PSS growth of a member", last.pssBytesMax() - before));
+      add(ReportRow.of("longest JVM pause of a member", pauses.longest().toMillis() + " ms"));
+      add(ReportRow.of("leader changes", Long.toString(cluster.members().leadersSeen() - leaders)));
     }
   }
 
-  private void settle(String where, KubeCluster cluster, ApiLoads loads) throws InterruptedException {
-    if (choice.settled()) {
-      new Settling(List.of(loads.createsAndDeletes(), loads.gets(Scripts.JSON)), time, progress)
+  private void warmUpJit(String where, KubeCluster cluster, ApiLoads loads) throws InterruptedException {
+    if (settings.settled()) {
+      new JitWarmUp(List.of(loads.createsAndDeletes(), loads.gets(Scripts.JSON)), time, progress)
           .run(where, cluster.target());
     }
   }
 
   private void idle(String title, KubeCluster cluster) throws InterruptedException {
-    time.pause(choice.window().warmUp());
+    time.pause(settings.window().warmUp());
     var target = cluster.target();
     var before = target.usage().get();
     time.pause(IDLE);
     var after = target.usage().get();
     var share = (after.cpuNanos() - before.cpuNanos()) * 100.0 / IDLE.toNanos() / target.endpoints().size();
-    add(Line.of(title, "%.1f %% of a core".formatted(share)));
+    add(ReportRow.of(title, "%.1f %% of a core".formatted(share)));
   }
 
   private Outcome measure(String title, ApiServers servers, Workload workload) throws InterruptedException {
-    var outcome = workload.run(servers.target(), choice.window());
-    add(Line.of(title, outcome));
+    var outcome = workload.run(servers.target(), settings.window());
+    add(ReportRow.of(title, outcome));
     return outcome;
   }
 
   private boolean wants(Part part) {
-    return choice.parts().contains(part);
+    return settings.parts().contains(part);
   }
 
-  private void add(Line line) {
+  private void add(ReportRow line) {
     lines.add(line);
     progress.accept(String.join("  ", line.cells()));
   }

@@ -2,7 +2,7 @@ package dev.keelson.bench.kube;
 
 import dev.keelson.base.time.Time;
 import dev.keelson.bench.measure.Outcome;
-import dev.keelson.bench.measure.Tally;
+import dev.keelson.bench.measure.RunRecorder;
 import dev.keelson.bench.measure.Target;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.measure.Workload;
@@ -24,41 +24,41 @@ import java.util.function.Supplier;
  */
 record PodWatch(String name, String title, int watchers, Duration pause, Supplier<HttpConnections> connections)
     implements Workload {
-  private static final Duration READY_MAX = Duration.ofSeconds(60);
+  private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
   private static final String PODS = "/api/v1/namespaces/default/pods";
 
   @Override
   public Outcome run(Target target, Window window) throws InterruptedException {
-    var tally = new Tally();
+    var tally = new RunRecorder();
     var time = target.time();
     var watching = new CountDownLatch(watchers);
     var writer = new Writer(tally);
     try (var open = connections.get()) {
       open.open(target.endpoints().getFirst(), writer);
-      writer.ready.await(READY_MAX.toMillis(), TimeUnit.MILLISECONDS);
+      writer.ready.await(READY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       writer.post("""
           {"apiVersion":"v1","kind":"Pod","metadata":{"name":"bench","annotations":{"sent":""}},
           "spec":{"containers":[{"name":"c","image":"nginx"}]}}""");
       for (var i = 0; i < watchers; i++) {
         open.open(target.endpoints().get(i % target.endpoints().size()), new Watcher(tally, time, watching));
       }
-      if (!watching.await(READY_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
-        tally.failed(watching.getCount() + " watchers saw no pod in " + READY_MAX.toSeconds() + " s");
+      if (!watching.await(READY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        tally.recordFailure(watching.getCount() + " watchers saw no pod in " + READY_TIMEOUT.toSeconds() + " s");
       }
       var pacing = Thread.ofVirtual().start(() -> pace(writer, tally, time));
       var measured = tally.measure(target, window);
       pacing.join();
-      return tally.with(measured);
+      return tally.withErrors(measured);
     }
   }
 
-  private void pace(Writer writer, Tally tally, Time time) {
+  private void pace(Writer writer, RunRecorder tally, Time time) {
     try {
       while (tally.running()) {
         writer.patch("{\"metadata\":{\"annotations\":{\"sent\":\"@%d@\"}}}".formatted(time.monotonicNanos()));
         time.pause(pause);
       }
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
@@ -67,11 +67,11 @@ record PodWatch(String name, String title, int watchers, Duration pause, Supplie
   private static final class Writer implements HttpListener {
     private static final int REFUSED = 300;
 
-    private final Tally tally;
+    private final RunRecorder tally;
     private final CountDownLatch ready = new CountDownLatch(1);
     private final AtomicReference<Consumer<byte[]>> wire = new AtomicReference<>(_ -> { });
 
-    Writer(Tally tally) {
+    Writer(RunRecorder tally) {
       this.tally = tally;
     }
 
@@ -84,22 +84,22 @@ record PodWatch(String name, String title, int watchers, Duration pause, Supplie
     }
 
     @Override
-    public void connected(Consumer<byte[]> connected) {
+    public void onConnected(Consumer<byte[]> connected) {
       wire.set(connected);
       ready.countDown();
     }
 
     @Override
-    public void answered(int status, int bodyBytes, Consumer<byte[]> connected) {
+    public void onResponse(int status, int bodyBytes, Consumer<byte[]> connected) {
       if (status >= REFUSED) {
-        tally.failed("a write failed with status " + status);
+        tally.recordFailure("a write failed with status " + status);
       }
     }
 
     @Override
-    public void broken(String why) {
+    public void onFailure(String why) {
       if (tally.running()) {
-        tally.failed("a write failed: " + why);
+        tally.recordFailure("a write failed: " + why);
       }
     }
   }
@@ -107,24 +107,24 @@ record PodWatch(String name, String title, int watchers, Duration pause, Supplie
   private static final class Watcher implements HttpListener {
     private static final String MARK = "\"sent\":\"@";
 
-    private final Tally tally;
+    private final RunRecorder tally;
     private final Time time;
     private final CountDownLatch watching;
     private boolean sawPod;
 
-    Watcher(Tally tally, Time time, CountDownLatch watching) {
+    Watcher(RunRecorder tally, Time time, CountDownLatch watching) {
       this.tally = tally;
       this.time = time;
       this.watching = watching;
     }
 
     @Override
-    public void connected(Consumer<byte[]> wire) {
+    public void onConnected(Consumer<byte[]> wire) {
       wire.accept(Request.get(ApiServers.ADMIN, PODS + "?watch=true&resourceVersion=0"));
     }
 
     @Override
-    public void piece(ByteBuf content) {
+    public void onChunk(ByteBuf content) {
       if (!sawPod && content.isReadable()) {
         sawPod = true;
         watching.countDown();
@@ -135,20 +135,20 @@ record PodWatch(String name, String title, int watchers, Duration pause, Supplie
         var end = text.indexOf('@', at + MARK.length());
         // Skips a timestamp that is split across two chunks, which is rare.
         if (end > 0) {
-          tally.answered(now - Long.parseLong(text.substring(at + MARK.length(), end)));
+          tally.recordLatency(now - Long.parseLong(text.substring(at + MARK.length(), end)));
         }
       }
     }
 
     @Override
-    public void answered(int status, int bodyBytes, Consumer<byte[]> wire) {
-      tally.failed("a watch ended with status " + status);
+    public void onResponse(int status, int bodyBytes, Consumer<byte[]> wire) {
+      tally.recordFailure("a watch ended with status " + status);
     }
 
     @Override
-    public void broken(String why) {
+    public void onFailure(String why) {
       if (tally.running()) {
-        tally.failed("a watch failed: " + why);
+        tally.recordFailure("a watch failed: " + why);
       }
     }
   }

@@ -3,9 +3,9 @@ package dev.keelson.bench.kube;
 import dev.keelson.bench.contest.Contest;
 import dev.keelson.bench.peer.ControlPlane;
 import dev.keelson.bench.peer.HollowNodes;
+import dev.keelson.bench.peer.IdleUsage;
 import dev.keelson.bench.peer.Memory;
 import dev.keelson.bench.peer.ProcReading;
-import dev.keelson.bench.peer.Rest;
 import dev.keelson.bench.report.Comparison;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.RestClient;
@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 public record Rollouts(Contest contest, int nodes, int pods) {
   private static final int ROLLOUTS = 3;
   private static final int DEPLOYMENTS = 10;
-  private static final Duration ROLLOUT_MAX = Duration.ofMinutes(10);
+  private static final Duration ROLLOUT_TIMEOUT = Duration.ofMinutes(10);
 
   /** Time for the controllers to remove the taints of new nodes. */
   private static final Duration SETTLING = Duration.ofSeconds(5);
@@ -41,15 +41,15 @@ public record Rollouts(Contest contest, int nodes, int pods) {
 
   public void run() throws IOException, InterruptedException {
     var plan = contest.plan();
-    var figures = contest.ofControlPlanes();
+    var results = contest.controlPlaneComparison();
     warmUpGenerator();
     for (var side : contest.sides().stream().filter(each -> each.server().isPresent()).toList()) {
       try (var plane = side.startControlPlane(1, plan.under(), contest.time())) {
-        rest(plane, side.serverName(), EMPTY, figures);
+        measureIdle(plane, side.serverName(), EMPTY, results);
         try (var _ = startNodes(plane, nodes)) {
           contest.time().pause(SETTLING);
-          rollOut(plane, pods, side.serverName(), figures);
-          rest(plane, side.serverName(), FULL, figures);
+          rollOut(plane, pods, side.serverName(), results);
+          measureIdle(plane, side.serverName(), FULL, results);
         }
       }
     }
@@ -58,7 +58,7 @@ public record Rollouts(Contest contest, int nodes, int pods) {
         other, Kubernetes without its client rate limits. CPU and memory are those of store, API server, controllers
         and scheduler together. Idle means after %d s without changes, for %d s.
         """.formatted(nodes, ROLLOUTS, pods, plan.rest().warmUp().toSeconds(), plan.rest().measured().toSeconds()),
-        figures);
+        results);
   }
 
   /** Warms up this JVM, whose compilers would otherwise slow down the side that is measured first. */
@@ -75,10 +75,10 @@ public record Rollouts(Contest contest, int nodes, int pods) {
     return HollowNodes.start(program, count, plane.kubeconfig(0), contest.plan().under(), contest.time());
   }
 
-  private void rollOut(ControlPlane plane, int each, String side, Comparison figures)
+  private void rollOut(ControlPlane plane, int each, String side, Comparison results)
       throws IOException, InterruptedException {
     var time = contest.time();
-    var census = new PodCensus(time, contest::progress);
+    var census = new PodCounter(time, contest::progress);
     try (var transport = new HttpsTransport(Kubeconfig.read(plane.kubeconfig(0)), "bench");
         var informer = Informer.start(
             new RestClient(transport), ResourceTypes.PODS, Selection.of("default"), new SplittableRandom())) {
@@ -92,24 +92,24 @@ public record Rollouts(Contest contest, int nodes, int pods) {
           client.create(ResourceTypes.DEPLOYMENTS, "default",
               Manifests.deployment("load-" + rollout + "-" + i, each / DEPLOYMENTS));
         }
-        census.await(rollout * each, ROLLOUT_MAX);
+        census.await(rollout * each, ROLLOUT_TIMEOUT);
         double rate = each / time.secondsSince(rolloutBegan);
-        figures.add(side, RATE, rate);
-        figures.add(side, CPU, (ProcReading.cpuNanosOf(plane.pids(0)) - cpuBefore) / 1e6 / each);
-        figures.addDetail(side, RATE + " in rollout " + rollout, rate);
+        results.add(side, RATE, rate);
+        results.add(side, CPU, (ProcReading.cpuNanosOf(plane.pids(0)) - cpuBefore) / 1e6 / each);
+        results.addDetail(side, RATE + " in rollout " + rollout, rate);
       }
-      Memory.of(plane.pids(0)).addTo(figures, side, "last rollout");
+      Memory.of(plane.pids(0)).addTo(results, side, "last rollout");
     }
   }
 
-  private void rest(ControlPlane plane, String side, String state, Comparison figures)
+  private void measureIdle(ControlPlane plane, String side, String state, Comparison results)
       throws IOException, InterruptedException {
     contest.progress("measuring " + side + " at rest, " + state);
-    var rest = Rest.measure(plane.pids(0), contest.plan().under(), contest.plan().rest(), contest.time());
+    var rest = IdleUsage.measure(plane.pids(0), contest.plan().under(), contest.plan().rest(), contest.time());
     var title = "idle, " + state;
-    rest.memory().addTo(figures, side, title);
-    figures.add(side, title + ": % of a core", rest.cpuPercent());
+    rest.memory().addTo(results, side, title);
+    results.add(side, title + ": % of a core", rest.cpuPercent());
     rest.diskMegabytesPerHour()
-        .ifPresent(written -> figures.addDetail(side, title + ": disk writes, MB per hour", written));
+        .ifPresent(written -> results.addDetail(side, title + ": disk writes, MB per hour", written));
   }
 }

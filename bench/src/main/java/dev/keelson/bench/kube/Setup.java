@@ -22,12 +22,12 @@ final class Setup {
       "roleRef":{"apiGroup":"rbac.authorization.k8s.io","kind":"Role","name":"reader"},
       "subjects":[{"apiGroup":"rbac.authorization.k8s.io","kind":"User","name":"reader"}]}""";
 
-  private static final Duration SETUP_MAX = Duration.ofMinutes(2);
+  private static final Duration SETUP_TIMEOUT = Duration.ofMinutes(2);
 
   private Setup() {}
 
   /** Waits for the namespace default, and creates the user reader's Role and a ConfigMap in it. */
-  static void letReaderRead(ApiServers servers) throws IOException, InterruptedException {
+  static void grantReader(ApiServers servers) throws IOException, InterruptedException {
     var namespace = Request.get(ApiServers.ADMIN, "/api/v1/namespaces/default");
     send(servers, "creating the reader's role", List.of(namespace,
         Request.post(ApiServers.ADMIN, RBAC + "roles", ROLE),
@@ -35,7 +35,7 @@ final class Setup {
         Request.post(ApiServers.ADMIN, Scripts.CONFIG_MAPS, CONFIG_MAP)));
   }
 
-  static void letDoEverything(ApiServers servers, String... users) throws IOException, InterruptedException {
+  static void grantClusterAdmin(ApiServers servers, String... users) throws IOException, InterruptedException {
     send(servers, "binding cluster-admin", Stream.of(users).map(user -> Request.post(ApiServers.ADMIN,
         "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings", adminBinding(user))).toList());
   }
@@ -74,6 +74,6 @@ final class Setup {
         return true;
       }
     };
-    ApiLoads.of(title, servers, 1, _ -> script).runOut(servers.target(), SETUP_MAX);
+    ApiLoads.of(title, servers, 1, _ -> script).runToCompletion(servers.target(), SETUP_TIMEOUT);
   }
 }

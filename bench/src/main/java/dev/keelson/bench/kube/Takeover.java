@@ -31,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
 public record Takeover(Contest contest) {
   private static final int SERVERS = 3;
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
-  private static final Duration WAIT_MAX = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** Time for a restarted server to become a candidate. */
   private static final Duration SETTLING = Duration.ofSeconds(4);
@@ -40,19 +40,19 @@ public record Takeover(Contest contest) {
   private record Delays(double controllers, double scheduler) {}
 
   public void run() throws IOException, InterruptedException {
-    var figures = contest.ofControlPlanes();
+    var results = contest.controlPlaneComparison();
     for (var side : contest.sides().stream().filter(each -> each.server().isPresent()).toList()) {
       for (var outage : Outage.of(contest, side)) {
         var all = failEach(side, outage);
         var controllers = "controllers after %s%s, s".formatted(outage.fault().title(), outage.condition());
         var scheduler = "scheduler after %s%s, s".formatted(outage.fault().title(), outage.condition());
-        figures.add(side.serverName(), controllers, all.stream().mapToDouble(Delays::controllers).max().orElseThrow());
-        figures.add(side.serverName(), scheduler, all.stream().mapToDouble(Delays::scheduler).max().orElseThrow());
+        results.add(side.serverName(), controllers, all.stream().mapToDouble(Delays::controllers).max().orElseThrow());
+        results.add(side.serverName(), scheduler, all.stream().mapToDouble(Delays::scheduler).max().orElseThrow());
       }
     }
     contest.print("Failover of controllers and scheduler", """
         All processes of one of three servers get the signal. The time ends when a new ReplicaSet has its pod, or a new
-        pod its node. The worst of three faults, one for each server.""", figures);
+        pod its node. The worst of three faults, one for each server.""", results);
   }
 
   private List<Delays> failEach(Contestant side, Outage outage) throws IOException, InterruptedException {
@@ -81,7 +81,7 @@ public record Takeover(Contest contest) {
       repeatUntil(node, () -> attempt(client, ResourceTypes.NODES, Manifests.node(), node));
       probe(client, pods, "before-" + server);
       contest.time().pause(SETTLING.plus(outage.calm()));
-      outage.fault().inflict(plane.pids(server));
+      outage.fault().inject(plane.pids(server));
       return probe(client, pods, "after-" + server);
     }
   }
@@ -110,8 +110,8 @@ public record Takeover(Contest contest) {
   private void repeatUntil(CompletableFuture<?> done, Runnable step) throws IOException, InterruptedException {
     long began = contest.time().monotonicNanos();
     while (!done.isDone()) {
-      if (contest.time().secondsSince(began) > WAIT_MAX.toSeconds()) {
-        throw new IOException("the control plane did not act within " + WAIT_MAX.toSeconds() + " s");
+      if (contest.time().secondsSince(began) > TIMEOUT.toSeconds()) {
+        throw new IOException("the control plane did not act within " + TIMEOUT.toSeconds() + " s");
       }
       step.run();
       contest.time().pause(BETWEEN_ATTEMPTS);

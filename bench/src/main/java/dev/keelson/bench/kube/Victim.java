@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 final class Victim implements HttpListener {
   private static final Pattern VERSION = Pattern.compile("\"resourceVersion\":\"(\\d+)\"");
   private static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io";
-  private static final int ANSWER_SECONDS_MAX = 60;
+  private static final int RESPONSE_TIMEOUT_SECONDS = 60;
 
   private final String name;
   private final Function<String, byte[]> request;
@@ -72,7 +72,7 @@ final class Victim implements HttpListener {
   }
 
   /** Sends a request, and returns the nanoseconds until its response was complete. */
-  long ask() throws IOException, InterruptedException {
+  long timeRequest() throws IOException, InterruptedException {
     if (!connected) {
       wire = next().wire();
       connected = true;
@@ -80,16 +80,16 @@ final class Victim implements HttpListener {
     var bytes = request.apply(version);
     long sent = time.monotonicNanos();
     wire.accept(bytes);
-    var answer = next();
-    var found = VERSION.matcher(answer.text());
+    var response = next();
+    var found = VERSION.matcher(response.text());
     version = found.find() ? found.group(1) : "";
-    return answer.nanos() - sent;
+    return response.nanos() - sent;
   }
 
   private Event next() throws IOException, InterruptedException {
-    var event = events.poll(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+    var event = events.poll(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     if (event == null) {
-      throw new IOException(name + ": no response after " + ANSWER_SECONDS_MAX + " s");
+      throw new IOException(name + ": no response after " + RESPONSE_TIMEOUT_SECONDS + " s");
     }
     if (event.status() / 100 != 2) {
       throw new IOException(name + ": " + event.text());
@@ -98,23 +98,23 @@ final class Victim implements HttpListener {
   }
 
   @Override
-  public void connected(Consumer<byte[]> to) {
+  public void onConnected(Consumer<byte[]> to) {
     events.add(new Event(200, "", 0, to));
   }
 
   @Override
-  public void piece(ByteBuf content) {
+  public void onChunk(ByteBuf content) {
     body.append(content.toString(StandardCharsets.UTF_8));
   }
 
   @Override
-  public void answered(int status, int bodyBytes, Consumer<byte[]> to) {
+  public void onResponse(int status, int bodyBytes, Consumer<byte[]> to) {
     events.add(new Event(status, body.toString(), time.monotonicNanos(), to));
     body.setLength(0);
   }
 
   @Override
-  public void broken(String why) {
+  public void onFailure(String why) {
     events.add(new Event(0, why, 0, _ -> { }));
   }
 }

@@ -32,10 +32,10 @@ public final class Dataset {
   /** etcd's default for --max-txn-ops is 128. */
   private static final int PUTS_PER_TXN = 100;
 
-  private static final Duration FILL_MAX = Duration.ofMinutes(4);
-  private static final Duration LARGE_FILL_MAX = Duration.ofHours(1);
-  private static final Duration COUNT_MAX = Duration.ofSeconds(30);
-  private static final Duration PAGING_MAX = Duration.ofMinutes(10);
+  private static final Duration FILL_TIMEOUT = Duration.ofMinutes(4);
+  private static final Duration LARGE_FILL_TIMEOUT = Duration.ofHours(1);
+  private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration PAGING_TIMEOUT = Duration.ofMinutes(10);
 
   private Dataset() {}
 
@@ -47,7 +47,7 @@ public final class Dataset {
   /** Writes the keys with numbers from {@code from} up to {@code to}, which is excluded. */
   public static void fill(String peer, Target target, int from, int to) throws IOException, InterruptedException {
     var next = new AtomicInteger(from);
-    run("filling " + peer, target, FILLERS, FILL_MAX, (kv, client) -> {
+    run("filling " + peer, target, FILLERS, FILL_TIMEOUT, (kv, client) -> {
       var random = new SplittableRandom(from + client);
       for (int first = next.getAndAdd(PUTS_PER_TXN); first < to; first = next.getAndAdd(PUTS_PER_TXN)) {
         var txn = TxnRequest.newBuilder();
@@ -63,7 +63,7 @@ public final class Dataset {
   public static void fillLarge(String peer, Target target, int keys, int seed)
       throws IOException, InterruptedException {
     var next = new AtomicInteger();
-    run("filling " + peer, target, FILLERS, LARGE_FILL_MAX, (kv, client) -> {
+    run("filling " + peer, target, FILLERS, LARGE_FILL_TIMEOUT, (kv, client) -> {
       var random = new SplittableRandom(seed + client);
       for (int number = next.getAndIncrement(); number < keys; number = next.getAndIncrement()) {
         require(kv.put(put(number, LARGE_BYTES, random)).getHeader().getRevision() > 1);
@@ -73,13 +73,13 @@ public final class Dataset {
 
   /** Fails unless all keys of a fill exist. */
   public static void count(String peer, Target target, int keys) throws IOException, InterruptedException {
-    run("counting the keys of " + peer, target, 1, COUNT_MAX,
+    run("counting the keys of " + peer, target, 1, COUNT_TIMEOUT,
         (kv, _) -> require(kv.range(allKeys().setCountOnly(true).build()).getCount() == keys));
   }
 
   /** Reads all keys of a fill as kube-apiserver does: in pages, at the revision of the first page. */
-  public static void page(String peer, Target target, int keys) throws IOException, InterruptedException {
-    run("paging through " + peer, target, 1, PAGING_MAX, (kv, _) -> {
+  public static void readInPages(String peer, Target target, int keys) throws IOException, InterruptedException {
+    run("paging through " + peer, target, 1, PAGING_TIMEOUT, (kv, _) -> {
       var request = allKeys().setLimit(PAGE_KEYS);
       for (int left = keys; left > 0; left -= PAGE_KEYS) {
         var page = kv.range(request.build());

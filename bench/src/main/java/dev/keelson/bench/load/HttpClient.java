@@ -1,7 +1,7 @@
 package dev.keelson.bench.load;
 
 import dev.keelson.base.time.Time;
-import dev.keelson.bench.measure.Tally;
+import dev.keelson.bench.measure.RunRecorder;
 import dev.keelson.bench.wire.HttpListener;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
@@ -9,14 +9,14 @@ import java.util.function.Consumer;
 /** An HTTP/1.1 client with one request in flight. Only its connection's event loop uses it. */
 final class HttpClient implements HttpListener {
   private final HttpScript script;
-  private final Tally tally;
+  private final RunRecorder tally;
   private final Time time;
   private final CountDownLatch busy;
-  private long askedNanos;
-  private boolean over;
+  private long sentNanos;
+  private boolean stopped;
 
   /** @param busy counted down once, when the client has stopped */
-  HttpClient(HttpScript script, Tally tally, Time time, CountDownLatch busy) {
+  HttpClient(HttpScript script, RunRecorder tally, Time time, CountDownLatch busy) {
     this.script = script;
     this.tally = tally;
     this.time = time;
@@ -24,37 +24,37 @@ final class HttpClient implements HttpListener {
   }
 
   @Override
-  public void connected(Consumer<byte[]> wire) {
-    ask(wire);
+  public void onConnected(Consumer<byte[]> wire) {
+    sendNext(wire);
   }
 
   @Override
-  public void answered(int status, int bodyBytes, Consumer<byte[]> wire) {
-    tally.answered(time.monotonicNanos() - askedNanos);
+  public void onResponse(int status, int bodyBytes, Consumer<byte[]> wire) {
+    tally.recordLatency(time.monotonicNanos() - sentNanos);
     if (script.accepts(status, bodyBytes)) {
-      ask(wire);
+      sendNext(wire);
     } else {
-      broken("status " + status + " with " + bodyBytes + " bytes");
+      onFailure("status " + status + " with " + bodyBytes + " bytes");
     }
   }
 
   @Override
-  public void broken(String why) {
-    if (!over) {
-      over = true;
-      tally.failed(why);
+  public void onFailure(String why) {
+    if (!stopped) {
+      stopped = true;
+      tally.recordFailure(why);
       busy.countDown();
     }
   }
 
-  private void ask(Consumer<byte[]> wire) {
+  private void sendNext(Consumer<byte[]> wire) {
     if (!tally.takeRequest() || script.done()) {
-      over = true;
+      stopped = true;
       busy.countDown();
       return;
     }
     var request = script.next();
-    askedNanos = time.monotonicNanos();
+    sentNanos = time.monotonicNanos();
     wire.accept(request);
   }
 }

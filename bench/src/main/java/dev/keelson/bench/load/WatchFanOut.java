@@ -3,7 +3,7 @@ package dev.keelson.bench.load;
 import dev.keelson.base.time.Time;
 import dev.keelson.bench.measure.CountedLoad;
 import dev.keelson.bench.measure.Outcome;
-import dev.keelson.bench.measure.Tally;
+import dev.keelson.bench.measure.RunRecorder;
 import dev.keelson.bench.measure.Target;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.wire.Connections;
@@ -21,26 +21,26 @@ public record WatchFanOut(String name, String title, int watchers, int streams) 
   /** Enough to keep the members busy, but too few for the latency to measure mostly queueing. */
   private static final int WRITERS = 8;
 
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(15);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(15);
 
   @Override
   public Outcome run(Target target, Window window) throws InterruptedException {
-    var tally = new Tally();
+    var tally = new RunRecorder();
     try (var open = target.connect(streams)) {
       var busy = new CountDownLatch(WRITERS);
       watch(open, tally, target.time(), busy).forEach(WaveWriter::put);
       var measured = tally.measure(target, window);
-      if (!busy.await(ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
-        tally.failed("events were missing after " + ANSWER_MAX.toSeconds() + " s");
+      if (!busy.await(RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        tally.recordFailure("events were missing after " + RESPONSE_TIMEOUT.toSeconds() + " s");
       }
-      return tally.with(measured);
+      return tally.withErrors(measured);
     }
   }
 
   /** The requests are the writers' puts. */
   @Override
   public Outcome send(Target target, int requests) throws InterruptedException {
-    var tally = new Tally();
+    var tally = new RunRecorder();
     try (var open = target.connect(streams)) {
       var busy = new CountDownLatch(WRITERS);
       var writers = watch(open, tally, target.time(), busy);
@@ -52,7 +52,7 @@ public record WatchFanOut(String name, String title, int watchers, int streams) 
   }
 
   /** Creates the watchers, and returns the writers, which have not started yet. */
-  private List<WaveWriter> watch(Connections open, Tally tally, Time time, CountDownLatch busy)
+  private List<WaveWriter> watch(Connections open, RunRecorder tally, Time time, CountDownLatch busy)
       throws InterruptedException {
     var writers = IntStream.range(0, WRITERS)
         .mapToObj(i -> new WaveWriter(i, watchers, open.at(i), tally, time, busy))
@@ -62,8 +62,8 @@ public record WatchFanOut(String name, String title, int watchers, int streams) 
       var share = (watchers + i) / streams;
       WatchStream.open(open.at(i), share, writers, created, tally);
     }
-    if (!created.await(ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
-      tally.failed("the watchers were not created in " + ANSWER_MAX.toSeconds() + " s");
+    if (!created.await(RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+      tally.recordFailure("the watchers were not created in " + RESPONSE_TIMEOUT.toSeconds() + " s");
     }
     return writers;
   }

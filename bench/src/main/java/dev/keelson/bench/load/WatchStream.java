@@ -3,7 +3,7 @@ package dev.keelson.bench.load;
 import com.google.protobuf.ByteString;
 import dev.keelson.api.proto.etcd.WatchCreateRequest;
 import dev.keelson.api.proto.etcd.WatchRequest;
-import dev.keelson.bench.measure.Tally;
+import dev.keelson.bench.measure.RunRecorder;
 import dev.keelson.bench.wire.Keys;
 import dev.keelson.bench.wire.Methods;
 import dev.keelson.bench.wire.WatchReader;
@@ -22,17 +22,17 @@ import java.util.concurrent.CountDownLatch;
 final class WatchStream extends ClientCall.Listener<byte[]> implements WatchReader.Listener {
   private final List<WaveWriter> writers;
   private final CountDownLatch created;
-  private final Tally tally;
+  private final RunRecorder tally;
   private final Map<Long, Long> lastRevision = new HashMap<>();
 
-  private WatchStream(List<WaveWriter> writers, CountDownLatch created, Tally tally) {
+  private WatchStream(List<WaveWriter> writers, CountDownLatch created, RunRecorder tally) {
     this.writers = writers;
     this.created = created;
     this.tally = tally;
   }
 
   /** @param created counted down once for each watcher */
-  static void open(Channel channel, int watchers, List<WaveWriter> writers, CountDownLatch created, Tally tally) {
+  static void open(Channel channel, int watchers, List<WaveWriter> writers, CountDownLatch created, RunRecorder tally) {
     var call = channel.newCall(Methods.WATCH, CallOptions.DEFAULT);
     call.start(new WatchStream(writers, created, tally), new Metadata());
     call.request(Integer.MAX_VALUE);
@@ -52,7 +52,7 @@ final class WatchStream extends ClientCall.Listener<byte[]> implements WatchRead
     try {
       WatchReader.read(message, this);
     } catch (IOException e) {
-      tally.failed("malformed watch response: " + e.getMessage());
+      tally.recordFailure("malformed watch response: " + e.getMessage());
     }
   }
 
@@ -66,20 +66,20 @@ final class WatchStream extends ClientCall.Listener<byte[]> implements WatchRead
   public void event(long watchId, long modRevision, int keyNumber) {
     var last = lastRevision.put(watchId, modRevision);
     if (last == null || last >= modRevision) {
-      tally.failed("watcher " + watchId + " got revision " + modRevision + " after " + last);
+      tally.recordFailure("watcher " + watchId + " got revision " + modRevision + " after " + last);
     }
     writers.get(keyNumber).delivered();
   }
 
   @Override
   public void canceled(long watchId) {
-    tally.failed("watcher " + watchId + " was canceled");
+    tally.recordFailure("watcher " + watchId + " was canceled");
   }
 
   @Override
   public void onClose(Status status, Metadata trailers) {
     if (tally.running()) {
-      tally.failed("a watch stream ended: " + status);
+      tally.recordFailure("a watch stream ended: " + status);
     }
   }
 }

@@ -1,7 +1,7 @@
 package dev.keelson.bench.load;
 
 import dev.keelson.base.time.Time;
-import dev.keelson.bench.measure.Tally;
+import dev.keelson.bench.measure.RunRecorder;
 import dev.keelson.bench.wire.Methods;
 import dev.keelson.bench.wire.PutTemplate;
 import io.grpc.CallOptions;
@@ -23,7 +23,7 @@ final class WaveWriter extends ClientCall.Listener<byte[]> {
   private final int number;
   private final int watchers;
   private final Channel channel;
-  private final Tally tally;
+  private final RunRecorder tally;
   private final Time time;
   private final CountDownLatch busy;
   private final AtomicInteger missing = new AtomicInteger();
@@ -31,7 +31,7 @@ final class WaveWriter extends ClientCall.Listener<byte[]> {
   private final SplittableRandom random;
   private long putNanos;
 
-  WaveWriter(int number, int watchers, Channel channel, Tally tally, Time time, CountDownLatch busy) {
+  WaveWriter(int number, int watchers, Channel channel, RunRecorder tally, Time time, CountDownLatch busy) {
     this.number = number;
     this.watchers = watchers;
     this.channel = channel;
@@ -58,10 +58,10 @@ final class WaveWriter extends ClientCall.Listener<byte[]> {
   /** Counts a watcher's event. Reading the counter first makes {@code putNanos} visible to this event loop. */
   void delivered() {
     if (missing.get() <= 0) {
-      tally.failed("received a duplicate event");
+      tally.recordFailure("received a duplicate event");
       return;
     }
-    tally.answered(time.monotonicNanos() - putNanos);
+    tally.recordLatency(time.monotonicNanos() - putNanos);
     arrived();
   }
 
@@ -70,7 +70,7 @@ final class WaveWriter extends ClientCall.Listener<byte[]> {
     if (status.isOk()) {
       arrived();
     } else {
-      tally.failed(status.toString());
+      tally.recordFailure(status.toString());
     }
   }
 

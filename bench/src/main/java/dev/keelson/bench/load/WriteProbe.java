@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class WriteProbe implements AutoCloseable {
   private static final Duration BETWEEN_PUTS = Duration.ofMillis(20);
-  private static final Duration WAIT_MAX = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final Connections connections;
   private final Time time;
@@ -38,8 +38,8 @@ public final class WriteProbe implements AutoCloseable {
     long began = time.monotonicNanos();
     var written = new CompletableFuture<Double>();
     for (int sent = 0; !written.isDone(); sent++) {
-      if (time.secondsSince(began) > WAIT_MAX.toSeconds()) {
-        throw new IOException("no put succeeded within " + WAIT_MAX.toSeconds() + " s");
+      if (time.secondsSince(began) > TIMEOUT.toSeconds()) {
+        throw new IOException("no put succeeded within " + TIMEOUT.toSeconds() + " s");
       }
       send(connections.at(sent), () -> written.complete(time.secondsSince(began)));
       time.pause(BETWEEN_PUTS);

@@ -2,7 +2,7 @@
  * The types of a measurement: its workload, target servers, duration and results.
  *
  * <p>Start at {@link dev.keelson.bench.measure.Workload}. The threads of a run share its
- * {@link dev.keelson.bench.measure.Tally} and nothing else.
+ * {@link dev.keelson.bench.measure.RunRecorder} and nothing else.
  *
  * <p>Must not know: what the load consists of.
  */

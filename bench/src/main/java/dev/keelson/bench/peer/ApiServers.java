@@ -31,5 +31,5 @@ public interface ApiServers {
   Target target();
 
   /** Returns the file with the servers' CA certificates. */
-  Path authorities();
+  Path caFile();
 }

@@ -41,11 +41,11 @@ public final class Cluster implements AutoCloseable {
     }
   }
 
-  private final Peer peer;
+  private final ServerProgram peer;
   private final Path home;
   private final Time time;
   private final List<MemberAddress> addresses;
-  private final Arguments more;
+  private final Arguments extra;
   private final Optional<TlsFiles> tls;
   private final List<MemberProcess> members = new ArrayList<>();
 
@@ -66,23 +66,25 @@ public final class Cluster implements AutoCloseable {
     }
   }
 
-  private Cluster(Peer peer, Path home, Time time, int size, Arguments more) throws IOException, InterruptedException {
+  private Cluster(ServerProgram peer, Path home, Time time, int size, Arguments extra) throws IOException,
+      InterruptedException {
     this.peer = peer;
     this.home = home;
     this.time = time;
-    this.more = more;
-    tls = more.tls() ? Optional.of(Certificates.create(home)) : Optional.empty();
-    addresses = addresses(size, more.tls() ? "https" : "http");
+    this.extra = extra;
+    tls = extra.tls() ? Optional.of(Certificates.create(home)) : Optional.empty();
+    addresses = addresses(size, extra.tls() ? "https" : "http");
   }
 
-  /** Starts {@code size} members and waits until all are ready. Their files are in {@code under}. */
-  public static Cluster start(Peer peer, int size, Path under, Time time) throws IOException, InterruptedException {
-    return start(peer, size, under, time, Arguments.of(false));
+  /** Starts {@code size} members and waits until all are ready. Their files are in {@code dataParent}. */
+  public static Cluster start(ServerProgram peer, int size, Path dataParent, Time time) throws IOException,
+      InterruptedException {
+    return start(peer, size, dataParent, time, Arguments.of(false));
   }
 
-  public static Cluster start(Peer peer, int size, Path under, Time time, Arguments more)
+  public static Cluster start(ServerProgram peer, int size, Path dataParent, Time time, Arguments extra)
       throws IOException, InterruptedException {
-    var cluster = new Cluster(peer, Files.createTempDirectory(under, "members-"), time, size, more);
+    var cluster = new Cluster(peer, Files.createTempDirectory(dataParent, "members-"), time, size, extra);
     try {
       cluster.startMembers();
       cluster.awaitReady();
@@ -131,8 +133,8 @@ public final class Cluster implements AutoCloseable {
         .collect(Collectors.joining(",")),
         "--initial-cluster-token=" + home.getFileName(),
         "--initial-cluster-state=new");
-    return Stream.of(List.of(peer.program().toString()), more.first(), flags, tlsFlags("--"), tlsFlags("--peer-"),
-        more.last().apply(address.number())).flatMap(List::stream).toList();
+    return Stream.of(List.of(peer.program().toString()), extra.first(), flags, tlsFlags("--"), tlsFlags("--peer-"),
+        extra.last().apply(address.number())).flatMap(List::stream).toList();
   }
 
   private List<String> tlsFlags(String prefix) {
@@ -191,8 +193,8 @@ public final class Cluster implements AutoCloseable {
   }
 
   private static long metric(MemberAddress member, String metric) throws IOException {
-    try (var page = URI.create(member.clientUrl() + "/metrics").toURL().openStream()) {
-      return new String(page.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> line.startsWith(metric))
+    try (var response = URI.create(member.clientUrl() + "/metrics").toURL().openStream()) {
+      return new String(response.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> line.startsWith(metric))
           .map(line -> Math.round(Double.parseDouble(line.substring(metric.length())))).findFirst()
           .orElseThrow(() -> new IOException("no metric " + metric));
     }

@@ -13,28 +13,28 @@ import java.util.regex.Pattern;
  * @param server the program that serves the Kubernetes API: keelson, or kube-apiserver with kube-controller-manager and
  *     kube-scheduler in the same directory
  */
-public record Contestant(Peer store, Path etcdctl, Optional<Peer> server, boolean isKeelson) {
+public record Contestant(ServerProgram store, Path etcdctl, Optional<ServerProgram> server, boolean isKeelson) {
   private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+(-SNAPSHOT)?");
 
   /** Finds Keelson's programs in the directory that contains {@code program}. */
   public static Contestant keelson(String name, Path program) {
-    return new Contestant(new Peer(name, program.resolveSibling("etcd")), program.resolveSibling("etcdctl"),
-        Optional.of(new Peer(name, program.resolveSibling("keelson"))), true);
+    return new Contestant(new ServerProgram(name, program.resolveSibling("etcd")), program.resolveSibling("etcdctl"),
+        Optional.of(new ServerProgram(name, program.resolveSibling("keelson"))), true);
   }
 
   public static Contestant upstream(Path etcd, Path etcdctl, Optional<Path> kubernetes)
       throws IOException, InterruptedException {
     var server = kubernetes.isPresent()
         ? Optional.of(versioned("Kubernetes", kubernetes.get().resolve("kube-apiserver")))
-        : Optional.<Peer>empty();
+        : Optional.<ServerProgram>empty();
     return new Contestant(versioned("etcd", etcd), etcdctl, server, false);
   }
 
   /** Appends the version that the program prints to the name. */
-  public static Peer versioned(String name, Path program) throws IOException, InterruptedException {
-    var unversioned = new Peer(name, program);
+  public static ServerProgram versioned(String name, Path program) throws IOException, InterruptedException {
+    var unversioned = new ServerProgram(name, program);
     var version = VERSION.matcher(Programs.run(List.of(program.toString(), "--version")));
-    return version.find() ? new Peer(name + " " + version.group(), program) : unversioned;
+    return version.find() ? new ServerProgram(name + " " + version.group(), program) : unversioned;
   }
 
   /** Returns the name of the store. */
@@ -44,7 +44,7 @@ public record Contestant(Peer store, Path etcdctl, Optional<Peer> server, boolea
 
   /** Returns the name of the control plane. */
   public String serverName() {
-    return server.map(Peer::name).orElse("Kubernetes");
+    return server.map(ServerProgram::name).orElse("Kubernetes");
   }
 
   /** Whether the store has the v2 API, which etcd 3.6 has removed. */

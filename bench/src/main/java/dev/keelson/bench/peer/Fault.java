@@ -24,7 +24,7 @@ public enum Fault {
     return title;
   }
 
-  public void inflict(List<Long> pids) throws IOException, InterruptedException {
+  public void inject(List<Long> pids) throws IOException, InterruptedException {
     Programs.run(Stream.concat(Stream.of("kill", signal), pids.stream().map(String::valueOf)).toList());
   }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** A process that simulates hollow nodes. Closing kills it. */
 public final class HollowNodes implements AutoCloseable {
-  private static final Duration REGISTRATION_MAX = Duration.ofMinutes(10);
+  private static final Duration REGISTRATION_TIMEOUT = Duration.ofMinutes(10);
   private static final int SMALL_MAX = 1_000;
   /** One process holds all pods. Pauses of its default collector would count towards pod startup times. */
   private static final List<String> LARGE_JVM = List.of("env", "KEELSON_HEAP=4g",
@@ -35,7 +35,7 @@ public final class HollowNodes implements AutoCloseable {
     var process = MemberProcess.start(command, log, "all nodes are registered", time);
     var nodes = new HollowNodes(process, log);
     try {
-      process.awaitReady(REGISTRATION_MAX);
+      process.awaitReady(REGISTRATION_TIMEOUT);
       return nodes;
     } catch (IOException | InterruptedException failed) {
       process.kill();

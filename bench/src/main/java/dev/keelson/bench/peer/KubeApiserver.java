@@ -25,7 +25,8 @@ public final class KubeApiserver implements ApiServers, AutoCloseable {
   }
 
   /** Returns once the server listens. Its default namespaces and roles appear a moment later. */
-  public static KubeApiserver start(Peer server, Cluster store, Time time) throws IOException, InterruptedException {
+  public static KubeApiserver start(ServerProgram server, Cluster store, Time time) throws IOException,
+      InterruptedException {
     var files = KubeFiles.create(store.home());
     int port = Cluster.freePorts(1).getFirst();
     var process = launch(server.program(), String.join(",", store.clientUrls()), files, port, time);
@@ -56,7 +57,7 @@ public final class KubeApiserver implements ApiServers, AutoCloseable {
   }
 
   @Override
-  public Path authorities() {
+  public Path caFile() {
     return files.tls().authority();
   }
 

@@ -33,7 +33,7 @@ public final class KubeCluster implements ApiServers, ControlPlane {
     var more = new Cluster.Arguments(List.of("server"), address -> Stream.concat(Stream.of("--bind-address=127.0.0.1",
         "--secure-port=" + ports.get(address), "--cert-dir=" + keys, "--token-auth-file=" + users,
         "--write-kubeconfig=" + keys.resolve("m" + address + ".conf")), Stream.of(flags)).toList(), false);
-    var members = Cluster.start(new Peer("keelson", program), size, under, time, more);
+    var members = Cluster.start(new ServerProgram("keelson", program), size, under, time, more);
     var cluster = new KubeCluster(members, keys, ports, time);
     try {
       cluster.awaitReady();
@@ -75,7 +75,7 @@ public final class KubeCluster implements ApiServers, ControlPlane {
   }
 
   @Override
-  public Path authorities() {
+  public Path caFile() {
     return keys.resolve("ca.crt");
   }
 

@@ -30,7 +30,7 @@ final class Kubernetes implements ControlPlane {
   }
 
   /** Finds kube-controller-manager and kube-scheduler in the directory of {@code apiserver}. */
-  static Kubernetes start(Path apiserver, Peer etcd, int size, Path under, Time time)
+  static Kubernetes start(Path apiserver, ServerProgram etcd, int size, Path under, Time time)
       throws IOException, InterruptedException {
     var plane = new Kubernetes(Cluster.start(etcd, size, under, time), time);
     try {

@@ -16,7 +16,7 @@ final class MemberProcess {
   /** The line that etcd prints once a member serves clients. */
   private static final String READY_LINE = "ready to serve client requests";
 
-  private static final Duration READY_MAX = Duration.ofSeconds(90);
+  private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
 
   private final List<String> command;
   private final Process process;
@@ -64,7 +64,7 @@ final class MemberProcess {
 
   /** Waits for the ready line, and returns the startup time. */
   Duration awaitReady() throws IOException, InterruptedException {
-    return awaitReady(READY_MAX);
+    return awaitReady(READY_TIMEOUT);
   }
 
   Duration awaitReady(Duration max) throws IOException, InterruptedException {

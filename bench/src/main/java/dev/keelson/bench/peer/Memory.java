@@ -40,8 +40,8 @@ public record Memory(long privateBytes, long pssBytes) {
     return pssBytes >= other.pssBytes ? this : other;
   }
 
-  public void addTo(Comparison figures, String side, String state) {
-    figures.add(side, state + ": private MB", privateBytes / 1e6);
-    figures.add(side, state + ": PSS MB", pssBytes / 1e6);
+  public void addTo(Comparison results, String side, String state) {
+    results.add(side, state + ": private MB", privateBytes / 1e6);
+    results.add(side, state + ": PSS MB", pssBytes / 1e6);
   }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Waits until every API server accepts connections, which they do when they are ready. */
 final class Readiness {
-  private static final Duration MAX = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final Duration PAUSE = Duration.ofMillis(20);
 
   private final List<InetSocketAddress> endpoints;
@@ -21,11 +21,11 @@ final class Readiness {
   }
 
   void await() throws IOException, InterruptedException {
-    var deadline = time.monotonicNanos() + MAX.toNanos();
+    var deadline = time.monotonicNanos() + TIMEOUT.toNanos();
     for (var endpoint : endpoints) {
       while (!isOpen(endpoint)) {
         if (time.monotonicNanos() > deadline) {
-          throw new IOException("the API server at " + endpoint + " was not ready after " + MAX.toSeconds() + " s");
+          throw new IOException("the API server at " + endpoint + " was not ready after " + TIMEOUT.toSeconds() + " s");
         }
         time.pause(PAUSE);
       }

@@ -1,7 +1,7 @@
 package dev.keelson.bench.profile;
 
 import dev.keelson.base.time.Time;
-import dev.keelson.bench.contest.Settling;
+import dev.keelson.bench.contest.JitWarmUp;
 import dev.keelson.bench.kube.ApiLoads;
 import dev.keelson.bench.kube.FleetBench;
 import dev.keelson.bench.load.Dataset;
@@ -13,7 +13,7 @@ import dev.keelson.bench.peer.ApiServers;
 import dev.keelson.bench.peer.Cluster;
 import dev.keelson.bench.peer.KubeApiserver;
 import dev.keelson.bench.peer.KubeCluster;
-import dev.keelson.bench.peer.Peer;
+import dev.keelson.bench.peer.ServerProgram;
 import dev.keelson.bench.report.Table;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,46 +25,46 @@ import java.util.function.Consumer;
 public final class ProfileBench {
   private static final int MEMBERS = 3;
 
-  private final Peer peer;
+  private final ServerProgram peer;
   private final Window window;
-  private final Path under;
+  private final Path dataParent;
   private final Time time;
   private final Consumer<String> progress;
 
-  public ProfileBench(Peer peer, Window window, Path under, Time time, Consumer<String> progress) {
+  public ProfileBench(ServerProgram peer, Window window, Path dataParent, Time time, Consumer<String> progress) {
     this.peer = peer;
     this.window = window;
-    this.under = under;
+    this.dataParent = dataParent;
     this.time = time;
     this.progress = progress;
   }
 
   /** Profiles a workload of the store. */
-  public List<Table> of(Workload workload) throws IOException, InterruptedException {
-    try (var cluster = Cluster.start(peer, MEMBERS, under, time)) {
+  public List<Table> profileStore(Workload workload) throws IOException, InterruptedException {
+    try (var cluster = Cluster.start(peer, MEMBERS, dataParent, time)) {
       Dataset.fill(peer.name(), cluster.target());
-      new Settling(List.of(workload), time, progress).run(peer.name(), cluster.target());
+      new JitWarmUp(List.of(workload), time, progress).run(peer.name(), cluster.target());
       return profile(cluster, cluster.target(), workload);
     }
   }
 
   /** Profiles the creation of ConfigMaps through the Kubernetes API. */
-  public List<Table> ofCreates() throws IOException, InterruptedException {
-    try (var cluster = KubeCluster.start(peer.program(), MEMBERS, under, time)) {
+  public List<Table> profileApiCreates() throws IOException, InterruptedException {
+    try (var cluster = KubeCluster.start(peer.program(), MEMBERS, dataParent, time)) {
       return profileCreates(cluster.members(), cluster);
     }
   }
 
   /** Profiles the store while kube-apiserver creates ConfigMaps in it. */
-  public List<Table> ofUpstream(Peer apiserver) throws IOException, InterruptedException {
-    try (var store = Cluster.start(peer, MEMBERS, under, time);
+  public List<Table> profileUpstream(ServerProgram apiserver) throws IOException, InterruptedException {
+    try (var store = Cluster.start(peer, MEMBERS, dataParent, time);
         var server = KubeApiserver.start(apiserver, store, time)) {
       return profileCreates(store, server);
     }
   }
 
   /** Profiles one server during a rollout on hollow nodes. */
-  public List<Table> ofPods(FleetBench fleet) throws IOException, InterruptedException {
+  public List<Table> profileRollout(FleetBench fleet) throws IOException, InterruptedException {
     var tables = new ArrayList<Table>();
     fleet.profile((members, rollOut) -> tables.addAll(profile(members, rollOut)));
     return tables;
@@ -72,7 +72,7 @@ public final class ProfileBench {
 
   private List<Table> profileCreates(Cluster members, ApiServers servers) throws IOException, InterruptedException {
     var loads = ApiLoads.prepare(servers);
-    new Settling(List.of(loads.createsAndDeletes()), time, progress).run(peer.name(), servers.target());
+    new JitWarmUp(List.of(loads.createsAndDeletes()), time, progress).run(peer.name(), servers.target());
     return profile(members, servers.target(), loads.creates());
   }
 
@@ -93,7 +93,7 @@ public final class ProfileBench {
     for (var recording : recordings) {
       samples.addAll(recording.stop());
     }
-    var spent = Spent.between(before, after, samples);
+    var spent = CpuBreakdown.between(before, after, samples);
     return List.of(spent.threads(operations), spent.stages());
   }
 }

@@ -36,20 +36,20 @@ public final class ProxyBench {
         count + " services with 2 endpoints", "Keelson", "full rewrite", "ratio");
     var half = new Services(count / 2 + 1).all().services();
     for (int i = 0; i < WARM_ROUNDS; i++) {
-      Rules.all(half, Services.PLACE, Family.IPV4);
+      Rules.all(half, Services.LOCATION, Family.IPV4);
     }
     row("build rules for half of them, ms",
-        median(ROUNDS, _ -> Rules.all(half, Services.PLACE, Family.IPV4)), 0);
+        median(ROUNDS, _ -> Rules.all(half, Services.LOCATION, Family.IPV4)), 0);
 
     long empty = memory();
     var services = new Services(count);
     int one = count / 2;
-    try (var kernel = new Kernel()) {
+    try (var kernel = new ScratchNamespace()) {
       var tables = kernel.nftables();
       double first = median(1, _ -> tables.apply(services.all()));
       double change = median(ROUNDS, round -> tables.apply(services.change(one, round + 1)));
       double megabytes = (memory() - empty) / 1e6;
-      var script = Kernel.script(services.all());
+      var script = ScratchNamespace.script(services.all());
       double whole = median(1, _ -> kernel.restore(script));
       var chains = kernel.iptables();
       chains.apply(services.all());
@@ -59,7 +59,7 @@ public final class ProxyBench {
       row("one endpoint changed, iptables, ms", part, whole);
       row("memory of services and rules, MB", megabytes, 0);
     }
-    var names = Names.run(services, count, Math.min(100_000, count * 1_000));
+    var names = DnsBench.run(services, count, Math.min(100_000, count * 1_000));
     row("DNS, queries per CPU second", names.perSecondOfProcessor(), 0);
     row("DNS, p99, ms", names.p99Millis(), 0);
   }

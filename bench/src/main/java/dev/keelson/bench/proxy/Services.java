@@ -9,7 +9,7 @@ import dev.keelson.agent.network.proxy.plan.PortPlan;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ChangeEvent;
 import dev.keelson.orchestrator.client.ChangeStream;
-import dev.keelson.orchestrator.client.ObjectPage;
+import dev.keelson.orchestrator.client.ListResult;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Service;
@@ -26,7 +26,7 @@ import java.util.concurrent.CountDownLatch;
 
 /** Generates Services with two endpoints each. Only the main thread changes them. */
 final class Services {
-  static final NodeLocation PLACE = new NodeLocation("m1", "", List.of("10.244.1.0/24"));
+  static final NodeLocation LOCATION = new NodeLocation("m1", "", List.of("10.244.1.0/24"));
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -46,7 +46,7 @@ final class Services {
   }
 
   private List<PortPlan> plan(int service, ObjectNode slice) {
-    return Planner.plan(Service.of(services.get(service)), List.of(EndpointSlice.of(slice)), PLACE, Set.of());
+    return Planner.plan(Service.of(services.get(service)), List.of(EndpointSlice.of(slice)), LOCATION, Set.of());
   }
 
   static String clusterIp(int service) {
@@ -67,7 +67,7 @@ final class Services {
 
   /** Returns the change for an initial sync. */
   PlanChange all() {
-    return new PlanChange(PLACE, plans, plans, false);
+    return new PlanChange(LOCATION, plans, plans, false);
   }
 
   /** Returns an incremental change of one endpoint. */
@@ -76,22 +76,22 @@ final class Services {
     var former = new TreeMap<ObjectKey, List<PortPlan>>();
     former.put(key, plans.getOrDefault(key, List.of()));
     plans.put(key, plan(service, slice(service, generation)));
-    return new PlanChange(PLACE, plans, former, true);
+    return new PlanChange(LOCATION, plans, former, true);
   }
 
   /** Returns a fake API client that lists these objects and delivers no watch events. */
   ApiClient api() {
     return (ApiClient) Proxy.newProxyInstance(ApiClient.class.getClassLoader(), new Class<?>[] {ApiClient.class},
         (_, method, arguments) -> switch (method.getName()) {
-          case "listForCache" -> new ObjectPage(((ResourceType) arguments[0]).plural().equals("services")
+          case "listForCache" -> new ListResult(((ResourceType) arguments[0]).plural().equals("services")
               ? services : slices, "1");
-          case "watch" -> new Silence();
+          case "watch" -> new EmptyWatch();
           default -> throw new UnsupportedOperationException(method.getName());
         });
   }
 
-  private record Silence(CountDownLatch end) implements ChangeStream {
-    Silence() {
+  private record EmptyWatch(CountDownLatch end) implements ChangeStream {
+    EmptyWatch() {
       this(new CountDownLatch(1));
     }
 
@@ -99,7 +99,7 @@ final class Services {
     public Optional<ChangeEvent> next() {
       try {
         end.await();
-      } catch (InterruptedException ending) {
+      } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
       }
       return Optional.empty();

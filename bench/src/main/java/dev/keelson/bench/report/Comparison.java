@@ -21,7 +21,7 @@ public final class Comparison {
   private final Consumer<String> progress;
 
   /** The values by title and side. */
-  private final Map<String, Map<String, List<Double>>> figures = new LinkedHashMap<>();
+  private final Map<String, Map<String, List<Double>>> results = new LinkedHashMap<>();
 
   private final Set<String> details = new HashSet<>();
   private final Set<Cell> failed = new LinkedHashSet<>();
@@ -37,7 +37,7 @@ public final class Comparison {
 
   /** The title includes the unit. */
   public void add(String side, String title, double value) {
-    figures.computeIfAbsent(title, _ -> new HashMap<>()).computeIfAbsent(side, _ -> new ArrayList<>()).add(value);
+    results.computeIfAbsent(title, _ -> new HashMap<>()).computeIfAbsent(side, _ -> new ArrayList<>()).add(value);
     progress.accept("%-18s %-56s %10s".formatted(side, title, number(value)));
   }
 
@@ -50,7 +50,7 @@ public final class Comparison {
   /** Adds the rate, and latency and CPU time as details. An error voids the rates of the other rounds too. */
   public void addLoad(String side, String title, Outcome outcome) {
     if (outcome.errors() > 0) {
-      figures.putIfAbsent(title, new HashMap<>());
+      results.putIfAbsent(title, new HashMap<>());
       failed.add(new Cell(side, title));
       progress.accept("%-18s %s FAILED: %s".formatted(side, title, outcome.error()));
       return;
@@ -67,11 +67,11 @@ public final class Comparison {
   }
 
   public Table table() {
-    return tableOf(figures.keySet().stream());
+    return tableOf(results.keySet().stream());
   }
 
   public Table summary() {
-    return tableOf(figures.keySet().stream().filter(title -> !details.contains(title)));
+    return tableOf(results.keySet().stream().filter(title -> !details.contains(title)));
   }
 
   private Table tableOf(Stream<String> titles) {
@@ -98,7 +98,7 @@ public final class Comparison {
     if (failed.contains(cell)) {
       return List.of();
     }
-    return figures.getOrDefault(cell.title(), Map.of()).getOrDefault(cell.side(), List.of()).stream().sorted().toList();
+    return results.getOrDefault(cell.title(), Map.of()).getOrDefault(cell.side(), List.of()).stream().sorted().toList();
   }
 
   private double median(Cell cell) {

@@ -29,17 +29,17 @@ public final class Fleet {
   /** As in the load tests of Kubernetes' scalability group. */
   private static final int PODS_PER_NODE = 30;
 
-  private static final Profile USUAL = SchedulerConfiguration.usual().profiles().firstEntry().getValue();
+  private static final Profile DEFAULT_PROFILE = SchedulerConfiguration.defaults().profiles().firstEntry().getValue();
 
   private final int nodes;
-  private final Desired desired;
+  private final Constraint desired;
   private final SplittableRandom random = new SplittableRandom(1);
   private ClusterState state = new ClusterState();
   private int pods;
   private int start;
 
   /** The constraints of the pods, besides resources. */
-  public enum Desired {
+  public enum Constraint {
     NOTHING,
     /** A topology spread constraint over zones, with a maxSkew of 5. */
     EVEN_ZONES,
@@ -47,7 +47,7 @@ public final class Fleet {
     OTHER_NODES
   }
 
-  public Fleet(int nodes, Desired desired) {
+  public Fleet(int nodes, Constraint desired) {
     this.nodes = nodes;
     this.desired = desired;
     fill();
@@ -71,7 +71,7 @@ public final class Fleet {
     }
     var pod = PodReader.read(Pod.of(pod(pods++)));
     var snapshot = state.snapshot(new Deployments());
-    return switch (Scheduler.place(pod, snapshot, USUAL, new RandomChoice(start, random))) {
+    return switch (Scheduler.place(pod, snapshot, DEFAULT_PROFILE, new RandomChoice(start, random))) {
       case Placement.On(var node, var _, var looked) -> {
         start = (start + looked) % nodes;
         state.assume(pod, node.name());

@@ -26,9 +26,9 @@ public class SchedulerBenchmark {
   private int nodes;
 
   @Param({"NOTHING", "EVEN_ZONES", "OTHER_NODES"})
-  private Fleet.Desired desired = Fleet.Desired.NOTHING;
+  private Fleet.Constraint desired = Fleet.Constraint.NOTHING;
 
-  private Fleet fleet = new Fleet(1, Fleet.Desired.NOTHING);
+  private Fleet fleet = new Fleet(1, Fleet.Constraint.NOTHING);
 
   public SchedulerBenchmark() {}
 

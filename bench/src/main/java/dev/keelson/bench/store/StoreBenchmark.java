@@ -1,7 +1,7 @@
 package dev.keelson.bench.store;
 
 import dev.keelson.store.HistoryPage;
-import dev.keelson.store.RangeAnswer;
+import dev.keelson.store.RangeOutcome;
 import dev.keelson.store.command.RangeQuery;
 import dev.keelson.store.model.KeyRange;
 import java.util.concurrent.TimeUnit;
@@ -49,41 +49,41 @@ public class StoreBenchmark {
 
   @Benchmark
   @Group("get")
-  public RangeAnswer get(StoreState state) {
-    return answer(state, RangeQuery.all(KeyRange.single(state.anyKey())));
+  public RangeOutcome get(StoreState state) {
+    return read(state, RangeQuery.all(KeyRange.single(state.anyKey())));
   }
 
   @Benchmark
   @Group("range1000")
-  public RangeAnswer range(StoreState state) {
-    return answer(state, thousand(state));
+  public RangeOutcome range(StoreState state) {
+    return read(state, thousand(state));
   }
 
   /** The response includes the total count, so the remaining keys are counted, but only once. */
   @Benchmark
   @Group("firstThousandOfMillion")
-  public RangeAnswer page(StoreState state) {
-    return answer(state, RangeQuery.all(KeyRange.ALL).limit(ROWS));
+  public RangeOutcome page(StoreState state) {
+    return read(state, RangeQuery.all(KeyRange.ALL).limit(ROWS));
   }
 
   @Benchmark
   @Group("rangeAtOlderRevision")
-  public RangeAnswer rangeAtOlderRevision(StoreState state) {
-    return answer(state, thousand(state).at(OLDER));
+  public RangeOutcome rangeAtOlderRevision(StoreState state) {
+    return read(state, thousand(state).at(OLDER));
   }
 
   @Benchmark
   @Group("countMillion")
-  public RangeAnswer count(StoreState state) {
+  public RangeOutcome count(StoreState state) {
     var all = RangeQuery.all(KeyRange.ALL);
-    return answer(state, new RangeQuery(all.range(), 0, 0, all.order(), all.target(), false, true, 0, 0, 0, 0));
+    return read(state, new RangeQuery(all.range(), 0, 0, all.order(), all.target(), false, true, 0, 0, 0, 0));
   }
 
   @Benchmark
   @Group("countMillionAtOlderRevision")
-  public RangeAnswer countAtOlderRevision(StoreState state) {
+  public RangeOutcome countAtOlderRevision(StoreState state) {
     var all = RangeQuery.all(KeyRange.ALL);
-    return answer(state, new RangeQuery(all.range(), 0, OLDER, all.order(), all.target(), false, true, 0, 0, 0, 0));
+    return read(state, new RangeQuery(all.range(), 0, OLDER, all.order(), all.target(), false, true, 0, 0, 0, 0));
   }
 
   @Benchmark
@@ -122,7 +122,7 @@ public class StoreBenchmark {
     return RangeQuery.all(state.keys(ROWS));
   }
 
-  private static RangeAnswer answer(StoreState state, RangeQuery query) {
+  private static RangeOutcome read(StoreState state, RangeQuery query) {
     try (var view = state.store().view()) {
       return view.range(query, HELD_BYTES_MAX);
     }

@@ -119,7 +119,7 @@ public class StoreState {
   }
 
   private void open(Path directory) throws IOException {
-    var opened = Store.open(directory, StoreSettings.DEFAULT, new Nobody());
+    var opened = Store.open(directory, StoreSettings.DEFAULT, new NoOpListener());
     store = opened;
     entries = opened.applied().index() + 1;
   }
@@ -154,7 +154,7 @@ public class StoreState {
     }
   }
 
-  private record Nobody() implements CommitListener {
+  private record NoOpListener() implements CommitListener {
     @Override
     public void committed(List<Commit> commits) {}
 

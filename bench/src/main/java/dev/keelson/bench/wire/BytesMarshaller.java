@@ -13,7 +13,7 @@ enum BytesMarshaller implements MethodDescriptor.Marshaller<byte[]> {
 
   @Override
   public InputStream stream(byte[] message) {
-    return new Known(message);
+    return new KnownLengthStream(message);
   }
 
   @Override
@@ -26,8 +26,8 @@ enum BytesMarshaller implements MethodDescriptor.Marshaller<byte[]> {
   }
 
   /** Spares gRPC a pass over the message to learn its length. */
-  private static final class Known extends ByteArrayInputStream implements KnownLength {
-    Known(byte[] message) {
+  private static final class KnownLengthStream extends ByteArrayInputStream implements KnownLength {
+    KnownLengthStream(byte[] message) {
       super(message);
     }
   }

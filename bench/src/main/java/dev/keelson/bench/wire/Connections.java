@@ -23,7 +23,7 @@ public final class Connections implements AutoCloseable {
   /** The number of cores of the reference machine. */
   private static final int EVENT_LOOPS = 2;
 
-  private static final int CONNECT_SECONDS_MAX = 30;
+  private static final int CONNECT_TIMEOUT_SECONDS = 30;
   private static final int MESSAGE_BYTES_MAX = 64 << 20;
 
   static {
@@ -42,7 +42,7 @@ public final class Connections implements AutoCloseable {
   public static Connections open(List<InetSocketAddress> endpoints, int count, Optional<TlsFiles> tls) {
     var connections = new Connections(endpoints, count, tls.map(TlsFiles::clientContext));
     CompletableFuture.allOf(connections.channels.stream().map(Connections::connect).toArray(CompletableFuture[]::new))
-        .completeOnTimeout(null, CONNECT_SECONDS_MAX, TimeUnit.SECONDS).join();
+        .completeOnTimeout(null, CONNECT_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     return connections;
   }
 

@@ -29,7 +29,7 @@ public final class HttpConnections implements AutoCloseable {
   private static final int EVENT_LOOPS = 2;
 
   /** A thousand clients that connect at once share two cores with the server. */
-  private static final Duration HANDSHAKE_MAX = Duration.ofSeconds(60);
+  private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(60);
 
   private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(EVENT_LOOPS, EpollIoHandler.newFactory());
   private final SslContext tls;
@@ -52,14 +52,14 @@ public final class HttpConnections implements AutoCloseable {
           @Override
           protected void initChannel(SocketChannel channel) {
             var handshake = tls.newHandler(channel.alloc(), endpoint.getHostString(), endpoint.getPort());
-            handshake.setHandshakeTimeoutMillis(HANDSHAKE_MAX.toMillis());
-            channel.pipeline().addLast(handshake, new HttpResponseDecoder(), new AnswerReader(listener));
+            handshake.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT.toMillis());
+            channel.pipeline().addLast(handshake, new HttpResponseDecoder(), new ResponseReader(listener));
           }
         })
         .connect(endpoint)
         .addListener(connected -> {
           if (!connected.isSuccess()) {
-            listener.broken("cannot connect to " + endpoint + ": " + connected.cause());
+            listener.onFailure("cannot connect to " + endpoint + ": " + connected.cause());
           }
         });
   }
@@ -70,18 +70,18 @@ public final class HttpConnections implements AutoCloseable {
   }
 
   /** Collects the status and body size of each response. */
-  private static final class AnswerReader extends ChannelInboundHandlerAdapter {
+  private static final class ResponseReader extends ChannelInboundHandlerAdapter {
     private final HttpListener listener;
     private int status;
     private int bodyBytes;
 
-    AnswerReader(HttpListener listener) {
+    ResponseReader(HttpListener listener) {
       this.listener = listener;
     }
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-      listener.connected(request -> send(context, request));
+      listener.onConnected(request -> send(context, request));
     }
 
     @Override
@@ -90,25 +90,25 @@ public final class HttpConnections implements AutoCloseable {
         status = head.status().code();
         bodyBytes = 0;
       }
-      if (message instanceof HttpContent piece) {
-        bodyBytes += piece.content().readableBytes();
-        listener.piece(piece.content());
+      if (message instanceof HttpContent chunk) {
+        bodyBytes += chunk.content().readableBytes();
+        listener.onChunk(chunk.content());
       }
       boolean last = message instanceof LastHttpContent;
       ReferenceCountUtil.release(message);
       if (last) {
-        listener.answered(status, bodyBytes, request -> send(context, request));
+        listener.onResponse(status, bodyBytes, request -> send(context, request));
       }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-      listener.broken("the server closed the connection");
+      listener.onFailure("the server closed the connection");
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      listener.broken(cause.toString());
+      listener.onFailure(cause.toString());
       var _ = context.close();
     }
 

@@ -5,11 +5,11 @@ import java.util.function.Consumer;
 
 /** The client of one HTTP/1.1 connection. The connection's event loop calls it, and {@code wire} sends a request. */
 public interface HttpListener {
-  void connected(Consumer<byte[]> wire);
+  void onConnected(Consumer<byte[]> wire);
 
-  void answered(int status, int bodyBytes, Consumer<byte[]> wire);
+  void onResponse(int status, int bodyBytes, Consumer<byte[]> wire);
 
-  void broken(String why);
+  void onFailure(String why);
 
-  default void piece(ByteBuf content) {}
+  default void onChunk(ByteBuf content) {}
 }

@@ -56,7 +56,7 @@ final class ComparisonTest {
 
   @Test
   void the_page_has_the_setup_and_the_sections_without_details() throws IOException {
-    var page = new Page();
+    var page = new PerformancePage();
     figures.addDetail("ours", "a detail", 1);
     page.add("Only details", "Method.", figures);
     figures.add("ours", "puts", 300);

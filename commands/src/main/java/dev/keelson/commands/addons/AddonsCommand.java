@@ -71,7 +71,7 @@ public final class AddonsCommand implements Callable<Integer> {
     var rows = new ArrayList<>(List.of(row.formatted("NAME", "STATUS", "IMAGES", "DESCRIPTION")));
     try (var transport = connect(own)) {
       for (var addon : Addon.ALL) {
-        var status = switch (in(transport, addon).state()) {
+        var status = switch (clusterAddon(transport, addon).state()) {
           case DISABLED -> "disabled";
           case DISABLED_WITH_DATA -> "disabled, data kept";
           case NOT_READY -> "not ready";
@@ -89,7 +89,7 @@ public final class AddonsCommand implements Callable<Integer> {
   void enable(@Mixin Change change, @Mixin ClusterOptions own) throws IOException, InterruptedException {
     var addon = Addon.named(change.name);
     try (var transport = connect(own)) {
-      var leftOut = in(transport, addon).enable(change.timeout);
+      var leftOut = clusterAddon(transport, addon).enable(change.timeout);
       print("Enabled " + addon.name() + " in the namespace " + addon.namespace() + ".\n" + addon.usage());
       if (!leftOut.isEmpty()) {
         print("Left out, because the cluster does not serve their kinds: "
@@ -106,7 +106,7 @@ public final class AddonsCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     var addon = Addon.named(change.name);
     try (var transport = connect(own)) {
-      var installed = in(transport, addon);
+      var installed = clusterAddon(transport, addon);
       installed.disable(wipe, change.timeout);
       print("Disabled " + addon.name() + "." + (installed.state() == ClusterAddon.State.DISABLED_WITH_DATA
           ? " Its data is kept; \"keelson addons disable " + addon.name() + " --wipe\" deletes it." : ""));
@@ -135,10 +135,10 @@ public final class AddonsCommand implements Callable<Integer> {
       throw new ParameterException(command(), "give either one --kubeconfig or one --dir");
     }
     var file = (own.flagsGiven() > 0 ? own : cluster).kubeconfig(MachineLayout.SYSTEM, System.getenv());
-    return HttpsTransport.patient(Kubeconfig.read(file), "keelson", Servers.PATIENT);
+    return HttpsTransport.withLongTimeouts(Kubeconfig.read(file), "keelson", Servers.LONG_TIMEOUT);
   }
 
-  private static ClusterAddon in(HttpsTransport transport, Addon addon) {
+  private static ClusterAddon clusterAddon(HttpsTransport transport, Addon addon) {
     return new ClusterAddon(addon, new RestClient(transport), SystemTime.CLOCK);
   }
 

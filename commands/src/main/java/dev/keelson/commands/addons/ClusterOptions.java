@@ -30,7 +30,7 @@ public final class ClusterOptions {
     if (kubeconfig != null) {
       return kubeconfig;
     }
-    var named = Target.named(environment);
+    var named = Target.fromEnvironment(environment);
     if (directory.given().isPresent() || (named.isEmpty() && !environment.getOrDefault("KEELSON_RUN", "").isEmpty())) {
       return directory.require().kubeconfig();
     }

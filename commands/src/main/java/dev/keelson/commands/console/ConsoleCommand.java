@@ -90,7 +90,7 @@ public final class ConsoleCommand implements Callable<Integer> {
   /** Returns the link's path and query. Without a namespace, the console shows all, or one that the user may read. */
   static String firstPage(Path kubeconfig, @Nullable String requested) throws IOException {
     var name = requested == null ? Kubeconfig.namespace(kubeconfig) : requested;
-    if (!Names.label(name).isEmpty()) {
+    if (!Names.labelErrors(name).isEmpty()) {
       throw new UserError("invalid namespace in " + (requested == null ? kubeconfig.toString() : "--namespace")
           + ": use up to 63 lowercase letters, digits and inner hyphens");
     }
@@ -98,7 +98,7 @@ public final class ConsoleCommand implements Callable<Integer> {
   }
 
   private static JsonNode createTicket(Kubeconfig config) {
-    try (var transport = HttpsTransport.patient(config, "keelson", Servers.PATIENT)) {
+    try (var transport = HttpsTransport.withLongTimeouts(config, "keelson", Servers.LONG_TIMEOUT)) {
       return new RestClient(transport).post(ConsoleLogin.TICKETS_PATH, JsonNodeFactory.instance.objectNode());
     } catch (Refusal refusal) {
       // Every authenticated user may create a ticket, so a server that checks a permission lacks the route.
@@ -115,8 +115,8 @@ public final class ConsoleCommand implements Callable<Integer> {
     var server = URI.create(config.server()).toURL();
     var host = server.getHost().replaceAll("[\\[\\]]", "");
     int port = server.getPort() < 0 ? server.getDefaultPort() : server.getPort();
-    try (var plain = GoDialer.connect(host, port, Servers.PATIENT);
-        var socket = Sockets.secure(config.tls(), plain, host, true, Servers.PATIENT)) {
+    try (var plain = GoDialer.connect(host, port, Servers.LONG_TIMEOUT);
+        var socket = Sockets.startTls(config.tls(), plain, host, true, Servers.LONG_TIMEOUT)) {
       return Sha256.hex(socket.getSession().getPeerCertificates()[0].getEncoded());
     } catch (CertificateEncodingException broken) {
       throw new IOException("failed to encode the certificate of " + config.server(), broken);

@@ -96,11 +96,12 @@ public final class HistoryCommand implements Callable<Integer> {
     var command = requireNonNull(spec).commandLine();
     var object = ObjectArgument.parse(command, words);
     checkFlags(object.isPresent());
-    var period = since == null ? "" : HistoryRoutes.since(since).orElseThrow(() -> new ParameterException(command,
+    var period = since == null ? "" : HistoryClient.sinceParameter(since)
+        .orElseThrow(() -> new ParameterException(command,
         "--since must be a time such as 2026-01-31T12:00:00Z, or a period of at least a second, such as 30m"));
     var file = cluster.kubeconfig(MachineLayout.SYSTEM, System.getenv());
     var out = command.getOut();
-    try (var transport = HttpsTransport.patient(Kubeconfig.read(file), "keelson", Servers.PATIENT)) {
+    try (var transport = HttpsTransport.withLongTimeouts(Kubeconfig.read(file), "keelson", Servers.LONG_TIMEOUT)) {
       var client = new RestClient(transport);
       var scope = namespace == null ? Kubeconfig.namespace(file) : namespace;
       var history = object.map(named -> ObjectHistory.of(client, named, scope));
@@ -111,7 +112,7 @@ public final class HistoryCommand implements Callable<Integer> {
       } else if (history.isPresent()) {
         print(new HistoryReport(history.get(), out), command.getErr());
       } else {
-        new NamespaceReport(client, scope, out, command.getErr()).table(period, Optional.ofNullable(user), limit);
+        new NamespaceReport(client, scope, out, command.getErr()).printTable(period, Optional.ofNullable(user), limit);
       }
     }
     return 0;
@@ -137,19 +138,19 @@ public final class HistoryCommand implements Callable<Integer> {
 
   private void print(HistoryReport report, PrintWriter err) {
     if (from != null) {
-      report.between(from, Optional.ofNullable(revision));
+      report.printDiff(from, Optional.ofNullable(revision));
     } else if (revision != null && diff) {
-      report.changeAt(revision);
+      report.printChangeAt(revision);
     } else if (revision != null) {
-      report.yaml(revision);
+      report.printYaml(revision);
     } else {
       if (report.count() > limit) {
         err.println("Showing the newest " + limit + " of " + report.count() + " versions; raise --limit for more.");
       }
       if (diff) {
-        report.changes(limit);
+        report.printChanges(limit);
       } else {
-        report.table(limit);
+        report.printTable(limit);
       }
     }
   }

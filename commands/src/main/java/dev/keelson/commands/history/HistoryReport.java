@@ -21,11 +21,11 @@ final class HistoryReport {
   HistoryReport(ObjectHistory history, PrintWriter out) {
     this.history = history;
     this.out = out;
-    var answer = history.versions();
-    this.versions = answer.path("versions").valueStream().toList().reversed();
+    var response = history.versions();
+    this.versions = response.path("versions").valueStream().toList().reversed();
     if (versions.isEmpty()) {
       throw new UserError(history.subject() + " does not exist, and has no changes since "
-          + GoQuote.quote(answer.path("since").asText()) + "; check the name and --namespace");
+          + GoQuote.quote(response.path("since").asText()) + "; check the name and --namespace");
     }
   }
 
@@ -33,36 +33,36 @@ final class HistoryReport {
     return versions.size();
   }
 
-  void table(int limit) {
+  void printTable(int limit) {
     HistoryText.table(versions.subList(Math.max(0, count() - limit), count())).forEach(out::println);
   }
 
-  void yaml(long revision) {
+  void printYaml(long revision) {
     HistoryText.yaml(object(indexOf(revision))).forEach(out::println);
   }
 
   /** Prints a diff for each of the newest changes. */
-  void changes(int limit) {
+  void printChanges(int limit) {
     for (int index = Math.max(0, count() - limit); index < count(); index++) {
-      change(index);
+      printChange(index);
       if (index + 1 < count()) {
         out.println();
       }
     }
   }
 
-  void changeAt(long revision) {
-    change(indexOf(revision));
+  void printChangeAt(long revision) {
+    printChange(indexOf(revision));
   }
 
   /** @param to empty for the newest version */
-  void between(long from, Optional<Long> to) {
+  void printDiff(long from, Optional<Long> to) {
     HistoryText.diff(after(indexOf(from)), after(to.map(this::indexOf).orElse(count() - 1))).forEach(out::println);
   }
 
-  private void change(int index) {
+  private void printChange(int index) {
     out.println(HistoryText.title(versions.get(index)));
-    boolean created = is(index, "create");
+    boolean created = hasOperation(index, "create");
     if (!created && index == 0) {
       return;
     }
@@ -77,14 +77,14 @@ final class HistoryReport {
   }
 
   private Optional<ObjectNode> after(int index) {
-    return is(index, "delete") ? Optional.empty() : Optional.of(object(index));
+    return hasOperation(index, "delete") ? Optional.empty() : Optional.of(object(index));
   }
 
   private ObjectNode object(int index) {
     return history.object(versions.get(index).path("revision").asText());
   }
 
-  private boolean is(int index, String operation) {
+  private boolean hasOperation(int index, String operation) {
     return versions.get(index).path("operation").asText().equals(operation);
   }
 

@@ -14,22 +14,22 @@ record NamespaceReport(ApiClient client, String namespace, PrintWriter out, Prin
   /** The server's limit for one response. */
   private static final int CHANGES_MAX = 5_000;
 
-  /** @param since a parameter of {@link HistoryRoutes#since}, or empty */
-  void table(String since, Optional<String> user, int limit) {
-    var answer = HistoryRoutes.read(client, "changes",
+  /** @param since a parameter of {@link HistoryClient#sinceParameter}, or empty */
+  void printTable(String since, Optional<String> user, int limit) {
+    var response = HistoryClient.read(client, "changes",
         "?namespace=" + encode(namespace, UTF_8) + since + "&limit=" + (user.isPresent() ? CHANGES_MAX : limit));
-    if (answer.path("forbidden").asBoolean()) {
+    if (response.path("forbidden").asBoolean()) {
       throw new UserError("you may not list any objects in the namespace " + GoQuote.quote(namespace)
           + "; choose another with --namespace");
     }
-    var changes = answer.path("changes").valueStream()
+    var changes = response.path("changes").valueStream()
         .filter(change -> user.map(change.path("user").asText()::equals).orElse(true)).toList();
     if (changes.isEmpty()) {
       err.println("No changes found in the namespace " + GoQuote.quote(namespace) + ".");
     } else {
       HistoryText.tableWithObjects(changes.stream().limit(limit).toList().reversed()).forEach(out::println);
     }
-    if (answer.path("more").asBoolean() || changes.size() > limit) {
+    if (response.path("more").asBoolean() || changes.size() > limit) {
       err.println("Older changes are left out; --limit reaches the newest " + CHANGES_MAX + " of the namespace.");
     }
   }

@@ -49,7 +49,7 @@ public record ObjectArgument(String kind, String name) {
   }
 
   Optional<ServedResource> find(ApiClient client) {
-    return Discovery.read(client).where(this::names).stream().findFirst();
+    return Discovery.read(client).where(this::refersTo).stream().findFirst();
   }
 
   String unknownKind() {
@@ -57,7 +57,7 @@ public record ObjectArgument(String kind, String name) {
   }
 
   /** The kind without its group. */
-  String word() {
+  String kindWithoutGroup() {
     return kind.toLowerCase(Locale.ROOT).split("\\.", 2)[0];
   }
 
@@ -66,10 +66,10 @@ public record ObjectArgument(String kind, String name) {
     return dot < 0 ? Optional.empty() : Optional.of(kind.substring(dot + 1).toLowerCase(Locale.ROOT));
   }
 
-  private boolean names(ServedResource served) {
+  private boolean refersTo(ServedResource served) {
     var type = served.type();
-    return (type.plural().equals(word()) || type.kind().equalsIgnoreCase(word()) || served.aliases().contains(word()))
-        && group().map(type.group()::equals).orElse(true);
+    return (type.plural().equals(kindWithoutGroup()) || type.kind().equalsIgnoreCase(kindWithoutGroup())
+        || served.aliases().contains(kindWithoutGroup())) && group().map(type.group()::equals).orElse(true);
   }
 
   @Override

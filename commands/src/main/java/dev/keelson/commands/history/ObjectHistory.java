@@ -25,18 +25,18 @@ record ObjectHistory(ApiClient client, String query, String subject) {
     var group = object.group().orElseThrow(() -> new UserError(
         object.unknownKind() + ". If its CustomResourceDefinition was deleted, name it as PLURAL.GROUP"));
     // Without its CRD, the scope of a custom resource is not known.
-    var namespaced = new ObjectHistory(client, object.query(group, object.word(), namespace), inNamespace);
+    var namespaced = new ObjectHistory(client, object.query(group, object.kindWithoutGroup(), namespace), inNamespace);
     return namespaced.versions().path("versions").isEmpty()
-        ? new ObjectHistory(client, object.query(group, object.word(), ""), inNamespace) : namespaced;
+        ? new ObjectHistory(client, object.query(group, object.kindWithoutGroup(), ""), inNamespace) : namespaced;
   }
 
   ObjectNode versions() {
-    return HistoryRoutes.read(client, "versions", query);
+    return HistoryClient.read(client, "versions", query);
   }
 
   /** Returns the object at a revision, without managedFields, as kubectl prints it. */
   ObjectNode object(String revision) {
-    var object = HistoryRoutes.read(client, "object", query + "&revision=" + revision);
+    var object = HistoryClient.read(client, "object", query + "&revision=" + revision);
     ApiObject.of(object).editMetadata().removeManagedFields();
     return object;
   }

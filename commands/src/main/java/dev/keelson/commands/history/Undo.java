@@ -28,7 +28,7 @@ final class Undo {
   private final Function<UndoStep, String> fixedQuery;
 
   interface Confirmation {
-    boolean agrees(String question) throws IOException;
+    boolean confirm(String question) throws IOException;
   }
 
   private Undo(RestClient client, PrintWriter out, String query, Function<UndoStep, String> fixedQuery) {
@@ -44,7 +44,7 @@ final class Undo {
         step -> objectQuery + "&revision=" + step.changes().findFirst().orElseThrow().path("revision").asLong());
   }
 
-  /** @param since a parameter of {@link HistoryRoutes#since} */
+  /** @param since a parameter of {@link HistoryClient#sinceParameter} */
   static Undo ofUser(RestClient client, String namespace, String user, String since, PrintWriter out) {
     var query = "?namespace=" + encode(namespace, UTF_8) + "&user=" + encode(user, UTF_8);
     var undo = new Undo(client, out, query + since, step -> query + "&since="
@@ -71,7 +71,7 @@ final class Undo {
     out.flush();
     if (dryRun) {
       out.println("Dry run: would apply " + count + ". Nothing was changed.");
-    } else if (user.agrees("Apply " + count + "?")) {
+    } else if (user.confirm("Apply " + count + "?")) {
       apply(steps);
     } else {
       throw new UserError("nothing was changed; answer \"y\", or give --yes");
@@ -111,8 +111,8 @@ final class Undo {
   }
 
   /** Retries after a conflict, which even a status update causes, as long as the step's effect stays the same. */
-  private void send(UndoStep agreed, boolean dryRun) {
-    var step = agreed;
+  private void send(UndoStep confirmed, boolean dryRun) {
+    var step = confirmed;
     for (int attempt = 1; ; attempt++) {
       try {
         var _ = client.send(step.request(dryRun));
@@ -122,13 +122,13 @@ final class Undo {
           throw refusal;
         }
       }
-      step = plan(fixedQuery.apply(agreed)).stream().filter(fresh -> fresh.hasEffectOf(agreed)).findFirst()
+      step = plan(fixedQuery.apply(confirmed)).stream().filter(fresh -> fresh.hasEffectOf(confirmed)).findFirst()
           .orElseThrow(() -> new Refusal(Reason.CONFLICT, "it has just changed; run the command again for a new diff"));
     }
   }
 
   private List<UndoStep> plan(String query) {
-    return HistoryRoutes.read(client, "undo", query).path("steps").valueStream().map(UndoStep::new).toList();
+    return HistoryClient.read(client, "undo", query).path("steps").valueStream().map(UndoStep::new).toList();
   }
 
   private static String titles(List<UndoStep> steps) {

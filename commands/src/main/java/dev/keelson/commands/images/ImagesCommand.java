@@ -4,7 +4,7 @@ import dev.keelson.base.UserError;
 import dev.keelson.images.archive.ArchiveWriter;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import dev.keelson.images.registry.RegistryStorage;
 import dev.keelson.images.sample.SampleImages;
 import dev.keelson.localcluster.DirectoryOption;
@@ -54,7 +54,7 @@ public final class ImagesCommand implements Callable<Integer> {
     if (storage == null) {
       list(directory);
     } else {
-      noteMissing(SampleImages.make(storage));
+      printMissingPackages(SampleImages.buildAll(storage));
       ImageList.of(new RegistryStorage(storage)).forEach(System.out::println);
     }
     return 0;
@@ -72,7 +72,7 @@ public final class ImagesCommand implements Callable<Integer> {
     }
     (target.isPresent() ? ImageList.of(target.get()) : ImageList.ofSamples()).forEach(System.out::println);
     if (target.isEmpty() || target.get().mirror() != ImageTarget.Mirror.NONE) {
-      noteMissing(SampleImages.missingPackages());
+      printMissingPackages(SampleImages.missingPackages());
     }
   }
 
@@ -115,7 +115,7 @@ public final class ImagesCommand implements Callable<Integer> {
       throw new UserError("the directory of " + file + " does not exist: create it, or correct the path");
     }
     var names = parse(words.subList(0, words.size() - 1));
-    try (var scratch = Scratch.temporary()) {
+    try (var scratch = ScratchDirectory.temporary()) {
       var images = new HashMap<ImageName, Image>();
       var _ = OwnServer.run(chosen(own), cluster -> images.putAll(cluster.fetch(names, scratch)));
       images.putAll(ImageSaver.collect(names.stream().filter(name -> !images.containsKey(name)).toList(),
@@ -142,7 +142,7 @@ public final class ImagesCommand implements Callable<Integer> {
         "\"" + name + "\" is not the name of an image: give a lowercase name and a tag, such as nginx:1.27"))).toList();
   }
 
-  private static void noteMissing(List<String> packages) {
+  private static void printMissingPackages(List<String> packages) {
     if (!packages.isEmpty()) {
       System.err.println("note: more sample images need \"sudo apt-get install " + String.join(" ", packages) + "\"");
     }

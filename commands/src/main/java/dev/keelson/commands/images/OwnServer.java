@@ -37,7 +37,7 @@ final class OwnServer {
     }
     var machine = Targets.machine(MachineLayout.SYSTEM);
     var config = Kubeconfig.read(installation.adminKubeconfig());
-    try (var api = HttpsTransport.patient(config, "keelson", Servers.PATIENT)) {
+    try (var api = HttpsTransport.withLongTimeouts(config, "keelson", Servers.LONG_TIMEOUT)) {
       if (machine.isPresent() && !isAvailable(api)) {
         return false;
       }

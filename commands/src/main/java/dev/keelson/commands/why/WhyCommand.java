@@ -69,7 +69,7 @@ public final class WhyCommand implements Callable<Integer> {
     checkFlags(command);
     var file = cluster.kubeconfig(MachineLayout.SYSTEM, System.getenv());
     var chosen = namespace == null ? Kubeconfig.namespace(file) : namespace;
-    try (var transport = HttpsTransport.patient(Kubeconfig.read(file), "keelson", Servers.PATIENT)) {
+    try (var transport = HttpsTransport.withLongTimeouts(Kubeconfig.read(file), "keelson", Servers.LONG_TIMEOUT)) {
       var report = WhyReport.read(new RestClient(transport), object, all ? "" : chosen);
       var clusterFlags = cluster.flagsGiven() == 0 ? List.<String>of() : List.of("--kubeconfig", file.toString());
       command.getOut().print(
@@ -86,7 +86,7 @@ public final class WhyCommand implements Callable<Integer> {
     if (all && (namespace != null || !words.isEmpty())) {
       throw new ParameterException(command, "--all-namespaces cannot be combined with --namespace or an object");
     }
-    if (namespace != null && !Names.label(namespace).isEmpty()) {
+    if (namespace != null && !Names.labelErrors(namespace).isEmpty()) {
       throw new ParameterException(command, GoQuote.quote(namespace) + " is not a valid name for a namespace");
     }
     if (cluster.flagsGiven() > 1) {

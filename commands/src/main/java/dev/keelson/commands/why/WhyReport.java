@@ -90,7 +90,7 @@ record WhyReport(String subject, ObjectNode document) {
         .map(object -> object.path("name").asText()).toList();
     readPart(client, "nodes", "/api/v1/nodes" + CACHED).ifPresent(list -> {
       var status = new Report(SystemTime.CLOCK.instant());
-      status.nodes(list.path("items").valueStream().map(Node::of).filter(node -> !reported.contains(node.name()))
+      status.addNodes(list.path("items").valueStream().map(Node::of).filter(node -> !reported.contains(node.name()))
           .toList());
       problems.addAll(status.list("problems"));
     });
@@ -113,13 +113,13 @@ record WhyReport(String subject, ObjectNode document) {
     return document.path(field).valueStream().map(JsonNode::asText).toList();
   }
 
-  int problems() {
+  int problemCount() {
     return document.path("findings").size() + document.path("cluster").size();
   }
 
   /** Returns the verdict. Few users may read everything, so among forbidden resources only pods make it unknown. */
   Health health() {
-    if (problems() > 0) {
+    if (problemCount() > 0) {
       return Health.DEGRADED;
     }
     return document.path("more").asBoolean() || document.path("pending").asInt() > 0 || !texts("failed").isEmpty()

@@ -30,12 +30,12 @@ final class WhyText {
       report.texts("cluster").forEach(problem -> out.line("  " + problem));
       out.line("");
     }
-    report.document().path("findings").forEach(out::finding);
-    out.summary(report);
+    report.document().path("findings").forEach(out::printFinding);
+    out.printSummary(report);
     return out.text.toString();
   }
 
-  private void finding(JsonNode finding) {
+  private void printFinding(JsonNode finding) {
     var namespace = finding.at("/object/namespace").asText();
     line(finding.path("severity").asText().toUpperCase(Locale.ROOT) + " " + name(finding.path("object"))
         + (namespace.isEmpty() ? "" : " in " + namespace) + " (" + finding.path("code").asText() + ")");
@@ -45,22 +45,22 @@ final class WhyText {
     int others = finding.path("related").size() + finding.path("relatedOmitted").asInt() - RELATED_MAX;
     field("Related", finding.path("related").valueStream().limit(RELATED_MAX).map(WhyText::name)
         .collect(Collectors.joining(", ")) + (others > 0 ? " and " + others + " more" : ""));
-    var look = finding.path("look");
-    if (look.has("container")) {
-      field("Logs", command("kubectl logs", look.at("/object/name").asText(), look.path("object")) + " -c "
-          + Scripts.word(look.path("container").asText())
-          + (look.path("previous").asBoolean() ? " --previous" : ""));
+    var tab = finding.path("look");
+    if (tab.has("container")) {
+      field("Logs", command("kubectl logs", tab.at("/object/name").asText(), tab.path("object")) + " -c "
+          + Scripts.quote(tab.path("container").asText())
+          + (tab.path("previous").asBoolean() ? " --previous" : ""));
     }
     if (finding.has("change")) {
-      change(finding.path("change"));
+      printChange(finding.path("change"));
       if (!UNSTOPPABLE.contains(finding.path("code").asText())) {
-        undo(finding.path("change"));
+        printUndo(finding.path("change"));
       }
     }
     line("");
   }
 
-  private void change(JsonNode change) {
+  private void printChange(JsonNode change) {
     var verb = switch (change.path("operation").asText()) {
       case "create" -> "created";
       case "delete" -> "deleted";
@@ -70,7 +70,7 @@ final class WhyText {
         + change.path("time").asText());
   }
 
-  private void undo(JsonNode change) {
+  private void printUndo(JsonNode change) {
     var group = change.path("group").asText();
     // Custom resources, whose groups have a dot, may share their kind with others.
     var kind = change.path("kind").asText().toLowerCase(Locale.ROOT) + (group.contains(".") ? "." + group : "");
@@ -86,14 +86,14 @@ final class WhyText {
       words.addAll(List.of("-n", namespace));
     }
     words.addAll(clusterFlags);
-    return program + " " + words.stream().map(Scripts::word).collect(Collectors.joining(" "));
+    return program + " " + words.stream().map(Scripts::quote).collect(Collectors.joining(" "));
   }
 
-  private void summary(WhyReport report) {
+  private void printSummary(WhyReport report) {
     int count = report.document().path("findings").size();
     if (count > 0) {
       line("Found " + count + (count == 1 ? " problem" : " problems") + " for " + report.subject() + ".");
-    } else if (report.problems() > 0) {
+    } else if (report.problemCount() > 0) {
       line("Found nothing else for " + report.subject() + ".");
     } else {
       line((report.health() == Health.HEALTHY ? "Found no problems for " : "No verdict for ") + report.subject() + ".");

@@ -52,18 +52,19 @@ final class HistoryReportTest {
   }
 
   private void list(String namespace) {
-    new NamespaceReport(client(), namespace, new PrintWriter(out), new PrintWriter(out)).table("", Optional.empty(), 9);
+    new NamespaceReport(client(), namespace, new PrintWriter(out), new PrintWriter(out))
+        .printTable("", Optional.empty(), 9);
   }
 
   private static RestClient client() {
     return new RestClient(new Transport() {
       @Override
-      public Answer send(Request request) {
-        return new Answer(200, requireNonNull(PAGES.get(request.target()), request.target()).getBytes(UTF_8));
+      public Response send(Request request) {
+        return new Response(200, requireNonNull(PAGES.get(request.target()), request.target()).getBytes(UTF_8));
       }
 
       @Override
-      public Flow open(Request request) {
+      public StreamingResponse open(Request request) {
         throw new AssertionError(request.target());
       }
     });
@@ -88,7 +89,7 @@ final class HistoryReportTest {
 
   @Test
   void the_table_has_the_oldest_version_first_and_no_control_characters() {
-    report("deploy").table(3);
+    report("deploy").printTable(3);
     assertEquals("""
         REVISION   TIME   CHANGE           USER           MANAGER
         5          -      existing         -              -
@@ -99,7 +100,7 @@ final class HistoryReportTest {
 
   @Test
   void the_diff_of_a_change_omits_what_its_author_did_not_write() {
-    report("Deployment.apps").changeAt(7);
+    report("Deployment.apps").printChangeAt(7);
     assertEquals("""
         revision 7: update (scale) by bob at T2
         --- revision 5
@@ -116,7 +117,7 @@ final class HistoryReportTest {
   void an_unknown_kind_or_revision_is_explained() {
     assertTrue(String.valueOf(assertThrows(UserError.class, () -> report("boat")).getMessage())
         .contains("no resource type \"boat\""));
-    assertTrue(String.valueOf(assertThrows(UserError.class, () -> report("deployments").yaml(6)).getMessage())
+    assertTrue(String.valueOf(assertThrows(UserError.class, () -> report("deployments").printYaml(6)).getMessage())
         .contains("no version at revision 6"));
   }
 }

@@ -34,19 +34,19 @@ final class UndoTest {
   private String message = "no";
   private final RestClient client = new RestClient(new Transport() {
     @Override
-    public Answer send(Request request) {
+    public Response send(Request request) {
       requests.add(request.method() + " " + request.target().replace("fieldManager=keelson-undo", ""));
       if (request.method().equals("GET")) {
-        return new Answer(200, ("{\"steps\": [" + plans.remove() + "]}").getBytes(UTF_8));
+        return new Response(200, ("{\"steps\": [" + plans.remove() + "]}").getBytes(UTF_8));
       }
       bodies.add(new String(request.body(), UTF_8));
       int status = statuses.isEmpty() ? 200 : statuses.remove();
       var body = status == 409 ? "{\"reason\": \"Conflict\"}" : "{\"message\": \"" + message + "\"}";
-      return new Answer(status, body.getBytes(UTF_8));
+      return new Response(status, body.getBytes(UTF_8));
     }
 
     @Override
-    public Flow open(Request request) {
+    public StreamingResponse open(Request request) {
       throw new AssertionError(request.target());
     }
   });
@@ -65,7 +65,7 @@ final class UndoTest {
   }
 
   private Undo undo() {
-    return Undo.ofUser(client, "shop", "bob", HistoryRoutes.since("1m").orElseThrow(), new PrintWriter(out));
+    return Undo.ofUser(client, "shop", "bob", HistoryClient.sinceParameter("1m").orElseThrow(), new PrintWriter(out));
   }
 
   private String failure(boolean agrees) {

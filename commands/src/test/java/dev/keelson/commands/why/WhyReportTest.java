@@ -43,13 +43,13 @@ final class WhyReportTest {
   private String why(String... words) {
     var client = new RestClient(new Transport() {
       @Override
-      public Transport.Answer send(Transport.Request request) {
-        return new Transport.Answer(codes.getOrDefault(request.target(), 200),
+      public Transport.Response send(Transport.Request request) {
+        return new Transport.Response(codes.getOrDefault(request.target(), 200),
             requireNonNull(pages.get(request.target()), request.target()).replace("'", "\"").getBytes(UTF_8));
       }
 
       @Override
-      public Transport.Flow open(Transport.Request request) {
+      public Transport.StreamingResponse open(Transport.Request request) {
         throw new AssertionError(request.target());
       }
     });

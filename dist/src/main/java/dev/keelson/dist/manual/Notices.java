@@ -83,19 +83,19 @@ public final class Notices {
     }
   }
 
-  private void addText(String place, byte[] bytes) {
+  private void addText(String origin, byte[] bytes) {
     var text = new String(bytes, StandardCharsets.UTF_8).replace("\r", "").stripTrailing();
-    var places = texts.computeIfAbsent(text, _ -> new ArrayList<>());
-    if (!places.contains(place)) {
-      places.add(place);
+    var origins = texts.computeIfAbsent(text, _ -> new ArrayList<>());
+    if (!origins.contains(origin)) {
+      origins.add(origin);
     }
   }
 
   private String text() {
     var all = new StringBuilder(summary);
     var rule = "=".repeat(80);
-    texts.forEach((text, places) -> all.append("\n%s\n%s\n%1$s\n\n%s\n"
-        .formatted(rule, String.join("\n", places), text)));
+    texts.forEach((text, origins) -> all.append("\n%s\n%s\n%1$s\n\n%s\n"
+        .formatted(rule, String.join("\n", origins), text)));
     return all.toString();
   }
 

@@ -44,12 +44,12 @@ public final class ApiRequests {
   public static void main(String[] args) throws IOException, GeneralSecurityException, InterruptedException {
     try (var client = HttpClient.newBuilder().sslContext(trusting(Path.of(args[1]))).build()) {
       var requests = new ApiRequests(client, args[0], Files.readString(Path.of(args[2])).split(",", 2)[0]);
-      requests.likeKubectl();
+      requests.sendKubectlRequests();
       requests.awaitRunningPod();
     }
   }
 
-  private void likeKubectl() throws IOException, InterruptedException {
+  private void sendKubectlRequests() throws IOException, InterruptedException {
     get("/api", JSON);
     get("/apis", "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList");
     write("POST", PODS, JSON, POD);
@@ -88,10 +88,10 @@ public final class ApiRequests {
         .header("Authorization", "Bearer " + token);
   }
 
-  private static SSLContext trusting(Path authority) throws IOException, GeneralSecurityException {
+  private static SSLContext trusting(Path caFile) throws IOException, GeneralSecurityException {
     var store = KeyStore.getInstance(KeyStore.getDefaultType());
     store.load(null, null);
-    try (var file = Files.newInputStream(authority)) {
+    try (var file = Files.newInputStream(caFile)) {
       store.setCertificateEntry("ca", CertificateFactory.getInstance("X.509").generateCertificate(file));
     }
     var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());

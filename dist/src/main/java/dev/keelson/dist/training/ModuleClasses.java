@@ -15,9 +15,9 @@ public final class ModuleClasses {
   /** Loads all classes of these modules, such as {@code agent}, without initializing them. */
   public static void load(String... modules) throws IOException {
     var wanted = Pattern.compile(".*/keelson-(" + String.join("|", modules) + ")-[^/]*\\.jar");
-    for (var place : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-      if (wanted.matcher(place).matches()) {
-        try (var jar = new JarFile(place)) {
+    for (var entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      if (wanted.matcher(entry).matches()) {
+        try (var jar = new JarFile(entry)) {
           jar.stream().map(ZipEntry::getName).map(CLASS::matcher).filter(name -> name.matches())
               .forEach(name -> loadClass(name.group(1).replace('/', '.')));
         }

@@ -14,7 +14,7 @@ import dev.keelson.api.proto.etcd.WatchCreateRequest;
 import dev.keelson.api.proto.etcd.WatchGrpc;
 import dev.keelson.api.proto.etcd.WatchRequest;
 import dev.keelson.base.worker.Threads;
-import dev.keelson.serving.http.tls.AnyCertificate;
+import dev.keelson.serving.http.tls.TrustAllCertificates;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Grpc;
@@ -77,7 +77,7 @@ public final class StoreRequests {
 
   private static ManagedChannel connect(URI url) {
     var credentials = url.getScheme().equals("https")
-        ? TlsChannelCredentials.newBuilder().trustManager(new AnyCertificate()).build()
+        ? TlsChannelCredentials.newBuilder().trustManager(new TrustAllCertificates()).build()
         : InsecureChannelCredentials.create();
     return Grpc.newChannelBuilderForAddress(url.getHost(), url.getPort(), credentials)
         .directExecutor().disableRetry().proxyDetector(_ -> null).build();

@@ -20,12 +20,12 @@ public record Arguments(Map<String, List<String>> values, Set<String> said, List
   static final int NO_DASHES = -1;
 
   /** The words before {@code --}, or all words if there is no {@code --}. */
-  public List<String> before() {
+  public List<String> beforeDashes() {
     return dashes == NO_DASHES ? words : words.subList(0, dashes);
   }
 
   /** The words after {@code --}. */
-  public List<String> after() {
+  public List<String> afterDashes() {
     return dashes == NO_DASHES ? List.of() : words.subList(dashes, words.size());
   }
 
@@ -50,7 +50,7 @@ public record Arguments(Map<String, List<String>> values, Set<String> said, List
     return value;
   }
 
-  public boolean truth(String flag) {
+  public boolean bool(String flag) {
     return checked(() -> GoNumber.parseBool(text(flag)));
   }
 
@@ -62,16 +62,16 @@ public record Arguments(Map<String, List<String>> values, Set<String> said, List
     return checked(() -> GoDuration.parse(text(flag)));
   }
 
-  private interface Reading<T> {
+  private interface ValueParser<T> {
     T value() throws GoSyntaxException;
   }
 
   /** Values were validated during parsing, so this cannot fail. */
-  private static <T> T checked(Reading<T> reading) {
+  private static <T> T checked(ValueParser<T> parser) {
     try {
-      return reading.value();
-    } catch (GoSyntaxException wrong) {
-      throw new AssertionError(wrong.text(), wrong);
+      return parser.value();
+    } catch (GoSyntaxException invalid) {
+      throw new AssertionError(invalid.text(), invalid);
     }
   }
 }

@@ -23,18 +23,18 @@ public final class CommandLineReader {
   }
 
   public Arguments read(List<String> line) throws UsageException {
-    return new Reading(line).read();
+    return new Parser(line).read();
   }
 
   /** The state of parsing one command line. */
-  private final class Reading {
+  private final class Parser {
     private final List<String> line;
     private final Map<String, List<String>> values = new HashMap<>();
-    private final Set<String> said = new HashSet<>();
+    private final Set<String> given = new HashSet<>();
     private final List<String> words = new ArrayList<>();
     private int at;
 
-    Reading(List<String> line) {
+    Parser(List<String> line) {
       this.line = line;
     }
 
@@ -47,22 +47,22 @@ public final class CommandLineReader {
           words.addAll(line.subList(at, line.size()));
           at = line.size();
         } else if (word.startsWith("--")) {
-          name(word);
+          parseLongFlag(word);
         } else if (word.length() > 1 && word.startsWith("-")) {
-          letters(word.substring(1));
+          parseShorthands(word.substring(1));
         } else {
           words.add(word);
         }
       }
       for (var flag : flags) {
-        if (!said.contains(flag.name())) {
+        if (!given.contains(flag.name())) {
           values.put(flag.name(), flag.kind() == Flag.Kind.TEXTS ? list(flag.initial()) : List.of(flag.initial()));
         }
       }
-      return new Arguments(values, said, List.copyOf(words), dashes);
+      return new Arguments(values, given, List.copyOf(words), dashes);
     }
 
-    private void name(String word) throws UsageException {
+    private void parseLongFlag(String word) throws UsageException {
       int mark = word.indexOf('=');
       var name = word.substring(2, mark < 0 ? word.length() : mark);
       if (name.isEmpty() || name.startsWith("-")) {
@@ -78,27 +78,28 @@ public final class CommandLineReader {
     }
 
     /** Parses combined shorthand flags. The first one that needs a value takes the remaining letters. */
-    private void letters(String letters) throws UsageException {
-      var flag = flag(letters);
-      if (letters.length() > 2 && letters.charAt(1) == '=') {
-        set(flag, letters.substring(2));
+    private void parseShorthands(String shorthands) throws UsageException {
+      var flag = flag(shorthands);
+      if (shorthands.length() > 2 && shorthands.charAt(1) == '=') {
+        set(flag, shorthands.substring(2));
       } else if (flag.takesValue()) {
-        set(flag, letters.length() > 1 ? letters.substring(1) : value(flag, "'" + letters + "' in -" + letters));
+        set(flag, shorthands.length() > 1 ? shorthands.substring(1)
+            : value(flag, "'" + shorthands + "' in -" + shorthands));
       } else {
         set(flag, "true");
-        if (letters.length() > 1) {
-          letters(letters.substring(1));
+        if (shorthands.length() > 1) {
+          parseShorthands(shorthands.substring(1));
         }
       }
     }
 
-    private Flag flag(String letters) throws UsageException {
+    private Flag flag(String shorthands) throws UsageException {
       for (var flag : flags) {
-        if (flag.letter() == letters.charAt(0)) {
+        if (flag.letter() == shorthands.charAt(0)) {
           return flag;
         }
       }
-      throw new UsageException("unknown shorthand flag: '" + letters.charAt(0) + "' in -" + letters);
+      throw new UsageException("unknown shorthand flag: '" + shorthands.charAt(0) + "' in -" + shorthands);
     }
 
     /** Returns the value of a flag without {@code =}: the next word, or "true" for a boolean flag. */
@@ -113,7 +114,7 @@ public final class CommandLineReader {
     }
 
     private void set(Flag flag, String text) throws UsageException {
-      var value = checked(flag, text);
+      var value = canonical(flag, text);
       if (flag.kind() != Flag.Kind.TEXTS) {
         values.put(flag.name(), List.of(value));
       } else {
@@ -121,7 +122,7 @@ public final class CommandLineReader {
         all.addAll(list(value));
         values.put(flag.name(), List.copyOf(all));
       }
-      said.add(flag.name());
+      given.add(flag.name());
     }
   }
 
@@ -131,7 +132,7 @@ public final class CommandLineReader {
   }
 
   /** Validates a value, and returns it in canonical form. */
-  private static String checked(Flag flag, String text) throws UsageException {
+  private static String canonical(Flag flag, String text) throws UsageException {
     try {
       return switch (flag.kind()) {
         case TRUTH -> Boolean.toString(GoNumber.parseBool(text));
@@ -140,9 +141,9 @@ public final class CommandLineReader {
         case UNSIGNED -> Long.toUnsignedString(GoNumber.parseUnsigned(text, 0));
         case DURATION -> GoDuration.format(GoDuration.parse(text));
       };
-    } catch (GoSyntaxException wrong) {
+    } catch (GoSyntaxException invalid) {
       throw new UsageException(
-          "invalid argument " + GoQuote.quote(text) + " for \"" + flag.title() + "\" flag: " + wrong.text());
+          "invalid argument " + GoQuote.quote(text) + " for \"" + flag.title() + "\" flag: " + invalid.text());
     }
   }
 }

@@ -3,7 +3,7 @@ package dev.keelson.etcdctl.command;
 /** A flag: its type, default and help. */
 public record Flag(String name, char letter, Kind kind, String initial, String help) {
   /** The flag has no one-letter form. */
-  static final char NO_LETTER = 0;
+  static final char NO_SHORTHAND = 0;
 
   /** The type of a flag's value. */
   public enum Kind {
@@ -15,36 +15,36 @@ public record Flag(String name, char letter, Kind kind, String initial, String h
     DURATION
   }
 
-  public static Flag truth(String name, String help) {
-    return new Flag(name, NO_LETTER, Kind.TRUTH, "false", help);
+  public static Flag bool(String name, String help) {
+    return new Flag(name, NO_SHORTHAND, Kind.TRUTH, "false", help);
   }
 
   public static Flag text(String name, String initial, String help) {
-    return new Flag(name, NO_LETTER, Kind.TEXT, initial, help);
+    return new Flag(name, NO_SHORTHAND, Kind.TEXT, initial, help);
   }
 
   public static Flag texts(String name, String initial, String help) {
-    return new Flag(name, NO_LETTER, Kind.TEXTS, initial, help);
+    return new Flag(name, NO_SHORTHAND, Kind.TEXTS, initial, help);
   }
 
   public static Flag number(String name, long initial, String help) {
-    return new Flag(name, NO_LETTER, Kind.NUMBER, Long.toString(initial), help);
+    return new Flag(name, NO_SHORTHAND, Kind.NUMBER, Long.toString(initial), help);
   }
 
   public static Flag unsigned(String name, long initial, String help) {
-    return new Flag(name, NO_LETTER, Kind.UNSIGNED, Long.toString(initial), help);
+    return new Flag(name, NO_SHORTHAND, Kind.UNSIGNED, Long.toString(initial), help);
   }
 
   public static Flag duration(String name, String initial, String help) {
-    return new Flag(name, NO_LETTER, Kind.DURATION, initial, help);
+    return new Flag(name, NO_SHORTHAND, Kind.DURATION, initial, help);
   }
 
   public Flag letter(char newLetter) {
     return new Flag(name, newLetter, kind, initial, help);
   }
 
-  public boolean hasLetter() {
-    return letter != NO_LETTER;
+  public boolean hasShorthand() {
+    return letter != NO_SHORTHAND;
   }
 
   boolean takesValue() {
@@ -53,6 +53,6 @@ public record Flag(String name, char letter, Kind kind, String initial, String h
 
   /** Returns the flag's name for error messages. */
   public String title() {
-    return hasLetter() ? "-" + letter + ", --" + name : "--" + name;
+    return hasShorthand() ? "-" + letter + ", --" + name : "--" + name;
   }
 }

@@ -17,7 +17,7 @@ public final class GoNumber {
   public static long parseUnsigned(String text, int radix) throws GoSyntaxException {
     var max = BigInteger.ONE.shiftLeft(Long.SIZE).subtract(BigInteger.ONE);
     if (text.startsWith("-") || text.startsWith("+")) {
-      throw fault("ParseUint", text, "invalid syntax");
+      throw parseError("ParseUint", text, "invalid syntax");
     }
     return parse(text, radix, "ParseUint", BigInteger.ZERO, max);
   }
@@ -27,11 +27,11 @@ public final class GoNumber {
     try {
       var value = radix == 0 ? withPrefix(text) : plain(text, radix);
       if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
-        throw fault(function, text, "value out of range");
+        throw parseError(function, text, "value out of range");
       }
       return value.longValue();
     } catch (NumberFormatException malformed) {
-      throw fault(function, text, "invalid syntax");
+      throw parseError(function, text, "invalid syntax");
     }
   }
 
@@ -61,11 +61,11 @@ public final class GoNumber {
     return switch (text) {
       case "1", "t", "T", "true", "TRUE", "True" -> true;
       case "0", "f", "F", "false", "FALSE", "False" -> false;
-      default -> throw fault("ParseBool", text, "invalid syntax");
+      default -> throw parseError("ParseBool", text, "invalid syntax");
     };
   }
 
-  private static GoSyntaxException fault(String function, String text, String why) {
+  private static GoSyntaxException parseError(String function, String text, String why) {
     return new GoSyntaxException("strconv." + function + ": parsing " + GoQuote.quote(text) + ": " + why);
   }
 }

@@ -60,13 +60,13 @@ public final class GoUnquote {
 
   /** Decodes an escape, and returns its length after the backslash, or 0 if it is invalid. */
   private static int escape(ByteArrayOutputStream octets, String text, int at) {
-    var letter = text.charAt(at);
-    var plain = "abfnrtv\\\"".indexOf(letter);
+    var c = text.charAt(at);
+    var plain = "abfnrtv\\\"".indexOf(c);
     if (plain >= 0) {
       octets.write("\u0007\b\f\n\r\t\u000b\\\"".charAt(plain));
       return 1;
     }
-    return switch (letter) {
+    return switch (c) {
       case 'x' -> number(octets, text, at + 1, 2, 16, false);
       case 'u' -> number(octets, text, at + 1, 4, 16, true);
       case 'U' -> number(octets, text, at + 1, 8, 16, true);

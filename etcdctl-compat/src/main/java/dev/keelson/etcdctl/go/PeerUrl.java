@@ -10,7 +10,7 @@ public final class PeerUrl {
   private PeerUrl() {}
 
   /** Validates the URL, and returns it without surrounding blanks. */
-  public static String checked(String text) throws GoSyntaxException {
+  public static String validate(String text) throws GoSyntaxException {
     var stripped = text.strip();
     var url = GoUrl.parse(stripped);
     if (!SCHEMES.contains(url.scheme())) {

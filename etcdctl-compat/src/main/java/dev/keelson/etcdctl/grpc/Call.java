@@ -2,9 +2,9 @@ package dev.keelson.etcdctl.grpc;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
-import dev.keelson.etcdctl.http2.Arrival;
 import dev.keelson.etcdctl.http2.Connection;
 import dev.keelson.etcdctl.http2.Exchange;
+import dev.keelson.etcdctl.http2.StreamEvent;
 import dev.keelson.etcdctl.time.Deadline;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -56,27 +56,27 @@ public final class Call<Q extends MessageLite, A extends MessageLite> implements
     }
     try (var call = start(rpc, metadata, connection, deadline, unavailable)) {
       call.send(request, true, deadline);
-      return call.only(deadline);
+      return call.receiveSingle(deadline);
     }
   }
 
   /** Returns the response to a request that has already been sent. */
-  public static <Q extends MessageLite, A extends MessageLite> A sent(
+  public static <Q extends MessageLite, A extends MessageLite> A awaitResponse(
       Rpc<Q, A> rpc, Exchange exchange, Deadline deadline) throws RpcException, InterruptedException {
     try (var call = new Call<>(rpc, exchange, () -> {})) {
-      return call.only(deadline);
+      return call.receiveSingle(deadline);
     }
   }
 
-  private A only(Deadline deadline) throws RpcException, InterruptedException {
-    var answer = receive(deadline);
-    if (answer == null) {
+  private A receiveSingle(Deadline deadline) throws RpcException, InterruptedException {
+    var response = receive(deadline);
+    if (response == null) {
       throw new RpcException(StatusCode.INTERNAL, "the server closed the call without a response");
     }
     if (receive(deadline) != null) {
       throw new RpcException(StatusCode.INTERNAL, "the server sent more than one response to a unary call");
     }
-    return answer;
+    return response;
   }
 
   /** Errors are reported by {@link #receive}. */
@@ -113,25 +113,25 @@ public final class Call<Q extends MessageLite, A extends MessageLite> implements
   }
 
   /** Avoids a pattern switch, for which Java would generate a class at every start, which takes 3 ms. */
-  private boolean hasEnded(Arrival arrival) throws RpcException {
-    if (arrival instanceof Arrival.Fields(var fields, var last)) {
-      var status = Trailers.status(fields).or(() -> last ? Trailers.foreign(fields) : Optional.empty());
+  private boolean hasEnded(StreamEvent arrival) throws RpcException {
+    if (arrival instanceof StreamEvent.Fields(var fields, var last)) {
+      var status = Trailers.status(fields).or(() -> last ? Trailers.nonGrpcStatus(fields) : Optional.empty());
       if (status.isPresent() && !status.get().isOk()) {
         throw new RpcException(status.get());
       }
       return last;
     }
-    if (arrival instanceof Arrival.Data(var bytes, _, var last)) {
+    if (arrival instanceof StreamEvent.Data(var bytes, _, var last)) {
       joiner.add(bytes);
       if (last) {
         throw new RpcException(StatusCode.INTERNAL, "the server closed the call without a gRPC status");
       }
       return false;
     }
-    if (arrival instanceof Arrival.Reset(var code)) {
+    if (arrival instanceof StreamEvent.Reset(var code)) {
       throw new RpcException(Trailers.of(code));
     }
-    var lost = (Arrival.Lost) arrival;
+    var lost = (StreamEvent.Lost) arrival;
     throw new RpcException(new Status(StatusCode.UNAVAILABLE, "transport is closing"), lost.unprocessed());
   }
 

@@ -10,28 +10,28 @@ final class MessageJoiner {
   private final int bytesMax;
   private ByteBuffer prefix = ByteBuffer.allocate(PREFIX_BYTES);
   private @Nullable ByteBuffer message;
-  private ByteBuffer piece = ByteBuffer.allocate(0);
+  private ByteBuffer frame = ByteBuffer.allocate(0);
 
   MessageJoiner(int bytesMax) {
     this.bytesMax = bytesMax;
   }
 
   /** Adds the payload of a DATA frame. Call it only after {@link #next()} has returned null. */
-  void add(ByteBuffer newPiece) {
-    piece = newPiece;
+  void add(ByteBuffer data) {
+    frame = data;
   }
 
   @Nullable ByteBuffer next() throws RpcException {
     if (message == null) {
-      move(piece, prefix);
+      move(frame, prefix);
       if (prefix.hasRemaining()) {
         return null;
       }
       prefix.flip();
-      message = begin();
+      message = allocateMessage();
       prefix = ByteBuffer.allocate(PREFIX_BYTES);
     }
-    move(piece, message);
+    move(frame, message);
     if (message.hasRemaining()) {
       return null;
     }
@@ -40,7 +40,7 @@ final class MessageJoiner {
     return whole;
   }
 
-  private ByteBuffer begin() throws RpcException {
+  private ByteBuffer allocateMessage() throws RpcException {
     if (prefix.get() != 0) {
       throw new RpcException(StatusCode.INTERNAL,
           "the server sent a compressed message, but compression was not negotiated");

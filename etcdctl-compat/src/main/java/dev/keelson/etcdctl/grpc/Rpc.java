@@ -13,7 +13,7 @@ public record Rpc<Q extends MessageLite, A extends MessageLite>(String path, Par
   }
 
   /** Returns a copy with these limits. */
-  public Rpc<Q, A> within(MessageLimits others) {
+  public Rpc<Q, A> withLimits(MessageLimits others) {
     return new Rpc<>(path, answers, others);
   }
 

@@ -18,7 +18,7 @@ final class Trailers {
   }
 
   /** Returns an error status if the response is not gRPC, for example from a proxy. */
-  static Optional<Status> foreign(List<HeaderField> fields) {
+  static Optional<Status> nonGrpcStatus(List<HeaderField> fields) {
     var status = value(fields, ":status").orElse("");
     var type = value(fields, "content-type").orElse("");
     if (status.equals("200") && type.startsWith("application/grpc")) {

@@ -31,7 +31,7 @@ public final class Connection implements Closeable {
    * Takes over the socket, exchanges prefaces, and starts the reader thread. The server's preface is the first sign
    * that it speaks HTTP/2 and accepts our certificate. The socket's timeout applies only until that arrives.
    */
-  public static Connection over(Socket socket) throws IOException {
+  public static Connection open(Socket socket) throws IOException {
     var connection = new Connection(socket, socket.getOutputStream());
     connection.writer.preface();
     var reader = connection.reader(socket.getInputStream());
@@ -74,11 +74,11 @@ public final class Connection implements Closeable {
 
   /** Sends a ping. Returns false if there is no response before the deadline. */
   public boolean ping(Deadline deadline) throws InterruptedException {
-    return pings.ask(deadline);
+    return pings.ping(deadline);
   }
 
   /** Returns true only to the first caller, which must then send the pings. Servers reject too frequent pings. */
-  public boolean takeKeepAlive() {
+  public boolean claimKeepAlive() {
     return !keptAlive.getAndSet(true);
   }
 
@@ -87,8 +87,8 @@ public final class Connection implements Closeable {
   }
 
   /** Closes the connection, and fails every stream with the reason. */
-  public void abandon(String reason) {
-    table.lost(reason);
+  public void abort(String reason) {
+    table.failAll(reason);
     close();
   }
 
@@ -96,7 +96,7 @@ public final class Connection implements Closeable {
   public void close() {
     try {
       socket.close();
-    } catch (IOException alreadyGone) {
+    } catch (IOException alreadyClosed) {
       // The connection is unusable either way.
       return;
     }

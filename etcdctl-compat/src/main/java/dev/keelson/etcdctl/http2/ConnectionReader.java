@@ -18,7 +18,7 @@ final class ConnectionReader {
   private final Pings pings;
   private final HeaderDecoder headers = new HeaderDecoder();
   /** Received bytes for which the flow control window of the connection has not been renewed yet. */
-  private int taken;
+  private int consumedBytes;
 
   ConnectionReader(
       FrameReader frames, SharedFrameWriter writer, StreamTable table, SendWindows windows, Pings pings) {
@@ -44,16 +44,16 @@ final class ConnectionReader {
         accept(frames.read());
       }
     } catch (Http2Exception broken) {
-      complain(broken);
-      connection.abandon(String.valueOf(broken.getMessage()));
+      sendGoAway(broken);
+      connection.abort(String.valueOf(broken.getMessage()));
     } catch (EOFException end) {
-      connection.abandon("EOF");
+      connection.abort("EOF");
     } catch (IOException lost) {
-      connection.abandon(String.valueOf(lost.getMessage()));
+      connection.abort(String.valueOf(lost.getMessage()));
     }
   }
 
-  private void complain(Http2Exception broken) {
+  private void sendGoAway(Http2Exception broken) {
     try {
       writer.goAway(broken.code());
     } catch (IOException gone) {
@@ -83,42 +83,42 @@ final class ConnectionReader {
 
   private void data(Frame frame) throws IOException {
     requireKnown(frame);
-    taken += frame.length();
-    if (taken >= Http2Limits.RECEIVE_WINDOW_BYTES / 2) {
-      writer.windowUpdate(0, taken);
-      taken = 0;
+    consumedBytes += frame.length();
+    if (consumedBytes >= Http2Limits.RECEIVE_WINDOW_BYTES / 2) {
+      writer.windowUpdate(0, consumedBytes);
+      consumedBytes = 0;
     }
     var last = frame.has(Frame.END_STREAM);
-    deliver(frame.stream(), new Arrival.Data(ByteBuffer.wrap(frame.content()), frame.length(), last), last);
+    deliver(frame.stream(), new StreamEvent.Data(ByteBuffer.wrap(frame.content()), frame.length(), last), last);
   }
 
   private void headers(Frame first) throws IOException {
     requireKnown(first);
     var block = new ByteArrayOutputStream();
     block.writeBytes(first.content());
-    var piece = first;
-    while (!piece.has(Frame.END_HEADERS)) {
-      piece = frames.read();
-      if (piece.type() != Frame.CONTINUATION || piece.stream() != first.stream()) {
+    var fragment = first;
+    while (!fragment.has(Frame.END_HEADERS)) {
+      fragment = frames.read();
+      if (fragment.type() != Frame.CONTINUATION || fragment.stream() != first.stream()) {
         throw new Http2Exception(ErrorCode.PROTOCOL_ERROR, "a header block was interrupted");
       }
-      block.writeBytes(piece.whole());
+      block.writeBytes(fragment.rawPayload());
       if (block.size() > Http2Limits.HEADER_BYTES_MAX) {
         throw new Http2Exception(ErrorCode.ENHANCE_YOUR_CALM, "a header block exceeds the size limit");
       }
     }
     var last = first.has(Frame.END_STREAM);
-    deliver(first.stream(), new Arrival.Fields(headers.decode(block.toByteArray()), last), last);
+    deliver(first.stream(), new StreamEvent.Fields(headers.decode(block.toByteArray()), last), last);
   }
 
   private void reset(Frame frame) throws IOException {
     requireKnown(frame);
     requireLength(frame, Integer.BYTES);
-    deliver(frame.stream(), new Arrival.Reset(ErrorCode.of(frame.payload().getInt())), true);
+    deliver(frame.stream(), new StreamEvent.Reset(ErrorCode.of(frame.payload().getInt())), true);
   }
 
   /** Frames still in flight for a cancelled stream are dropped. */
-  private void deliver(int stream, Arrival arrival, boolean last) throws IOException {
+  private void deliver(int stream, StreamEvent event, boolean last) throws IOException {
     var mailbox = table.mailbox(stream);
     if (mailbox == null) {
       return;
@@ -126,7 +126,7 @@ final class ConnectionReader {
     if (last) {
       table.close(stream); // first, so that a thread that receives the end does not find the stream open
     }
-    if (!mailbox.put(arrival)) {
+    if (!mailbox.put(event)) {
       throw new Http2Exception(ErrorCode.ENHANCE_YOUR_CALM, "too many frames are queued on a stream");
     }
   }
@@ -149,10 +149,10 @@ final class ConnectionReader {
   private void ping(Frame frame) throws IOException {
     requireLength(frame, PING_BYTES);
     if (frame.has(Frame.ACK)) {
-      pings.answered();
+      pings.onAck();
       return;
     }
-    writer.write(Frame.PING, Frame.ACK, 0, frame.whole());
+    writer.write(Frame.PING, Frame.ACK, 0, frame.rawPayload());
   }
 
   private void goAway(Frame frame) throws Http2Exception {

@@ -12,7 +12,7 @@ public final class Exchange {
   private final SendWindows windows;
   private final SharedFrameWriter writer;
   /** Consumed bytes for which the flow control window has not been renewed yet. Owned by the receiver. */
-  private int taken;
+  private int consumedBytes;
 
   Exchange(int stream, Mailbox mailbox, StreamTable table, SendWindows windows, SharedFrameWriter writer) {
     this.stream = stream;
@@ -39,29 +39,29 @@ public final class Exchange {
         writer.write(Frame.DATA, Frame.END_STREAM, stream, bytes);
       }
     } catch (IOException lost) {
-      table.lost(String.valueOf(lost.getMessage()));
+      table.failAll(String.valueOf(lost.getMessage()));
     }
   }
 
   /** The next item; null after the deadline. */
-  public @Nullable Arrival receive(Deadline deadline) throws InterruptedException {
-    var arrival = mailbox.take(deadline);
-    if (arrival instanceof Arrival.Data data && !data.last()) {
+  public @Nullable StreamEvent receive(Deadline deadline) throws InterruptedException {
+    var event = mailbox.take(deadline);
+    if (event instanceof StreamEvent.Data data && !data.last()) {
       replenishWindow(data.cost());
     }
-    return arrival;
+    return event;
   }
 
   private void replenishWindow(int bytes) {
-    taken += bytes;
-    if (taken < Http2Limits.RECEIVE_WINDOW_BYTES / 2) {
+    consumedBytes += bytes;
+    if (consumedBytes < Http2Limits.RECEIVE_WINDOW_BYTES / 2) {
       return;
     }
     try {
-      writer.windowUpdate(stream, taken);
-      taken = 0;
+      writer.windowUpdate(stream, consumedBytes);
+      consumedBytes = 0;
     } catch (IOException lost) {
-      table.lost(String.valueOf(lost.getMessage()));
+      table.failAll(String.valueOf(lost.getMessage()));
     }
   }
 
@@ -74,7 +74,7 @@ public final class Exchange {
     try {
       writer.reset(stream, ErrorCode.CANCEL);
     } catch (IOException lost) {
-      table.lost(String.valueOf(lost.getMessage()));
+      table.failAll(String.valueOf(lost.getMessage()));
     }
   }
 }

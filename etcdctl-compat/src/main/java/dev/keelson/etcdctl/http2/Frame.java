@@ -55,7 +55,7 @@ final class Frame {
   }
 
   /** Returns the raw payload, for frame types without padding. */
-  byte[] whole() {
+  byte[] rawPayload() {
     return payload;
   }
 

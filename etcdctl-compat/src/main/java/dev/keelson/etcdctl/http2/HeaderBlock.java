@@ -40,12 +40,12 @@ final class HeaderBlock {
   }
 
   String string() throws Http2Exception {
-    var packed = hasMore() && (peek() & 0x80) != 0;
+    var isHuffman = hasMore() && (peek() & 0x80) != 0;
     var length = integer(7);
     if (length > bytes.length - position) {
-      throw cutOff();
+      throw truncated();
     }
-    var text = packed
+    var text = isHuffman
         ? Huffman.decode(bytes, position, length)
         : Arrays.copyOfRange(bytes, position, position + length);
     position += length;
@@ -54,12 +54,12 @@ final class HeaderBlock {
 
   private int next() throws Http2Exception {
     if (!hasMore()) {
-      throw cutOff();
+      throw truncated();
     }
     return bytes[position++] & 0xff;
   }
 
-  private static Http2Exception cutOff() {
+  private static Http2Exception truncated() {
     return new Http2Exception(ErrorCode.COMPRESSION_ERROR, "a header block is truncated");
   }
 }

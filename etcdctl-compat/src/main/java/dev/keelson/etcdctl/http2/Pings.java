@@ -8,27 +8,27 @@ import java.util.concurrent.TimeUnit;
 
 /** Sends pings to check the connection (RFC 9113 §6.7), one at a time, from the thread "keep-alive". */
 final class Pings {
-  private static final byte[] OURS = {'k', 'e', 'e', 'l', 's', 'o', 'n', '?'};
+  private static final byte[] PAYLOAD = {'k', 'e', 'e', 'l', 's', 'o', 'n', '?'};
 
   private final SharedFrameWriter writer;
-  private final BlockingQueue<Boolean> answers = new ArrayBlockingQueue<>(1);
+  private final BlockingQueue<Boolean> acks = new ArrayBlockingQueue<>(1);
 
   Pings(SharedFrameWriter writer) {
     this.writer = writer;
   }
 
-  boolean ask(Deadline deadline) throws InterruptedException {
-    answers.clear();
+  boolean ping(Deadline deadline) throws InterruptedException {
+    acks.clear();
     try {
-      writer.write(Frame.PING, 0, 0, OURS);
+      writer.write(Frame.PING, 0, 0, PAYLOAD);
     } catch (IOException lost) {
       return false;
     }
-    return answers.poll(deadline.nanosLeft(), TimeUnit.NANOSECONDS) != null;
+    return acks.poll(deadline.nanosLeft(), TimeUnit.NANOSECONDS) != null;
   }
 
   /** The reader thread calls this for a ping's ACK. */
-  void answered() {
-    answers.offer(true);
+  void onAck() {
+    acks.offer(true);
   }
 }

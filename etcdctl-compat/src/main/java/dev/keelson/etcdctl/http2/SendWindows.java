@@ -12,35 +12,35 @@ import java.util.concurrent.locks.ReentrantLock;
  * wait here until they are large enough. Thread-safe.
  */
 final class SendWindows {
-  private final ReentrantLock windows = new ReentrantLock();
-  private final Condition changed = windows.newCondition();
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Condition changed = lock.newCondition();
   private final Map<Integer, Long> streams = new HashMap<>();
   private long connection = Http2Limits.WINDOW_BYTES_INITIAL;
   private long initial = Http2Limits.WINDOW_BYTES_INITIAL;
 
   void open(int stream) {
-    windows.lock();
+    lock.lock();
     try {
       streams.put(stream, initial);
     } finally {
-      windows.unlock();
+      lock.unlock();
     }
   }
 
   /** Removes the stream's window and wakes its sender, which finds the cause in the mailbox. */
   void close(int stream) {
-    windows.lock();
+    lock.lock();
     try {
       streams.remove(stream);
       changed.signalAll();
     } finally {
-      windows.unlock();
+      lock.unlock();
     }
   }
 
   /** Waits for the window, and returns how many bytes may be sent: 0 if the stream has ended or on timeout. */
   int take(int stream, int wanted, Deadline deadline) throws InterruptedException {
-    windows.lock();
+    lock.lock();
     try {
       while (true) {
         var window = streams.get(stream);
@@ -58,22 +58,22 @@ final class SendWindows {
         }
       }
     } finally {
-      windows.unlock();
+      lock.unlock();
     }
   }
 
   void grantConnection(int bytes) throws Http2Exception {
-    windows.lock();
+    lock.lock();
     try {
       connection = checked(connection + bytes);
       changed.signalAll();
     } finally {
-      windows.unlock();
+      lock.unlock();
     }
   }
 
   void grantStream(int stream, int bytes) throws Http2Exception {
-    windows.lock();
+    lock.lock();
     try {
       var window = streams.get(stream);
       if (window != null) {
@@ -81,20 +81,20 @@ final class SendWindows {
         changed.signalAll();
       }
     } finally {
-      windows.unlock();
+      lock.unlock();
     }
   }
 
   /** Applies a new initial window size to open streams too, which may make windows negative (RFC 9113 §6.9.2). */
   void resize(long newInitial) {
-    windows.lock();
+    lock.lock();
     try {
       var difference = newInitial - initial;
       initial = newInitial;
       streams.replaceAll((_, window) -> window + difference);
       changed.signalAll();
     } finally {
-      windows.unlock();
+      lock.unlock();
     }
   }
 

@@ -14,7 +14,7 @@ final class SharedFrameWriter {
   private static final int SETTINGS_INITIAL_WINDOW_SIZE = 4;
 
   private final OutputStream sink;
-  private final ReentrantLock wire = new ReentrantLock();
+  private final ReentrantLock lock = new ReentrantLock();
 
   SharedFrameWriter(OutputStream sink) {
     this.sink = sink;
@@ -74,12 +74,12 @@ final class SharedFrameWriter {
   }
 
   private void put(ByteArrayOutputStream bytes) throws IOException {
-    wire.lock();
+    lock.lock();
     try {
       bytes.writeTo(sink);
       sink.flush();
     } finally {
-      wire.unlock();
+      lock.unlock();
     }
   }
 

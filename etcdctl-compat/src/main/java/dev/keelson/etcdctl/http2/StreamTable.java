@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * under one lock. When the connection has ended, no stream can be opened. Thread-safe.
  */
 final class StreamTable {
-  private final ReentrantLock table = new ReentrantLock();
+  private final ReentrantLock lock = new ReentrantLock();
   private final TreeMap<Integer, Mailbox> open = new TreeMap<>();
   private final SharedFrameWriter writer;
   private final SendWindows windows;
   private int next = 1;
-  private Arrival.@Nullable Lost ended;
+  private StreamEvent.@Nullable Lost ended;
 
   StreamTable(SharedFrameWriter writer, SendWindows windows) {
     this.writer = writer;
@@ -25,10 +25,10 @@ final class StreamTable {
 
   /** Opens a stream and returns its id. On failure, returns 0 and puts the cause into the mailbox. */
   int open(List<HeaderField> fields, boolean end, Mailbox mailbox) {
-    table.lock();
+    lock.lock();
     try {
       if (ended != null) {
-        mailbox.put(new Arrival.Lost(ended.reason(), true));
+        mailbox.put(new StreamEvent.Lost(ended.reason(), true));
         return 0;
       }
       var stream = next;
@@ -38,57 +38,57 @@ final class StreamTable {
       writer.headers(stream, HeaderEncoder.encode(fields), end);
       return stream;
     } catch (IOException lost) {
-      mailbox.put(new Arrival.Lost(String.valueOf(lost.getMessage()), true));
+      mailbox.put(new StreamEvent.Lost(String.valueOf(lost.getMessage()), true));
       return 0;
     } finally {
-      table.unlock();
+      lock.unlock();
     }
   }
 
   @Nullable Mailbox mailbox(int stream) {
-    table.lock();
+    lock.lock();
     try {
       return open.get(stream);
     } finally {
-      table.unlock();
+      lock.unlock();
     }
   }
 
   /** Whether this stream was ever opened. A frame for any other stream is a protocol error (RFC 9113 §5.1). */
   boolean isKnown(int stream) {
-    table.lock();
+    lock.lock();
     try {
       return stream % 2 == 1 && stream < next;
     } finally {
-      table.unlock();
+      lock.unlock();
     }
   }
 
   void close(int stream) {
-    table.lock();
+    lock.lock();
     try {
       open.remove(stream);
     } finally {
-      table.unlock();
+      lock.unlock();
     }
     windows.close(stream);
   }
 
   boolean isEmpty() {
-    table.lock();
+    lock.lock();
     try {
       return open.isEmpty();
     } finally {
-      table.unlock();
+      lock.unlock();
     }
   }
 
   boolean hasEnded() {
-    table.lock();
+    lock.lock();
     try {
       return ended != null;
     } finally {
-      table.unlock();
+      lock.unlock();
     }
   }
 
@@ -98,24 +98,24 @@ final class StreamTable {
   }
 
   /** Fails every stream, because the connection is lost. */
-  void lost(String reason) {
+  void failAll(String reason) {
     end(reason, 0, false);
   }
 
   private void end(String reason, int after, boolean unprocessed) {
-    table.lock();
+    lock.lock();
     try {
       if (ended == null) {
-        ended = new Arrival.Lost(reason, unprocessed);
+        ended = new StreamEvent.Lost(reason, unprocessed);
       }
-      var gone = open.tailMap(after, false);
-      gone.forEach((stream, mailbox) -> {
-        mailbox.put(new Arrival.Lost(reason, unprocessed));
+      var failed = open.tailMap(after, false);
+      failed.forEach((stream, mailbox) -> {
+        mailbox.put(new StreamEvent.Lost(reason, unprocessed));
         windows.close(stream);
       });
-      gone.clear();
+      failed.clear();
     } finally {
-      table.unlock();
+      lock.unlock();
     }
   }
 }

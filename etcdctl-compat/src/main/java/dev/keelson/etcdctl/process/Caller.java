@@ -1,6 +1,6 @@
 package dev.keelson.etcdctl.process;
 
-import dev.keelson.etcdctl.terminal.Started;
+import dev.keelson.etcdctl.terminal.ProcessInputs;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ record Caller(Map<String, String> environment, List<String> descriptors) {
     }
     var descriptors = own.get("KEELSON_CALLERS_DESCRIPTORS");
     return descriptors == null ? new Caller(own, List.of("0", "1", "2"))
-        : new Caller(Started.variables(Base64.getDecoder().decode(encoded.toString())),
+        : new Caller(ProcessInputs.variables(Base64.getDecoder().decode(encoded.toString())),
             List.of(descriptors.split(" ")));
   }
 }

@@ -38,7 +38,7 @@ final class Posix {
   private Posix() {}
 
   /** Returns the process ID. */
-  static int spawn(String file, List<String> words, List<String> variables, int[] toClose, boolean readsInput)
+  static int spawn(String file, List<String> argv, List<String> variables, int[] toClose, boolean readsInput)
       throws IOException {
     call("signal", SIGCHLD, SIG_DFL); // if the caller ignores it, the kernel discards exit codes
     try (var arena = Arena.ofConfined()) {
@@ -57,7 +57,7 @@ final class Posix {
         check(call("posix_spawnattr_setsigdefault", attributes, signals(arena, ~INHERITED_SIGNALS)));
         check(call("posix_spawnattr_setflags", attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF));
         var pid = arena.allocate(JAVA_INT);
-        check(call("posix_spawn", pid.address(), string(arena, file), actions, attributes, strings(arena, words),
+        check(call("posix_spawn", pid.address(), string(arena, file), actions, attributes, strings(arena, argv),
             strings(arena, variables)));
         return pid.get(JAVA_INT, 0);
       } finally {

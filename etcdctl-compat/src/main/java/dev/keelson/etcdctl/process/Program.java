@@ -17,13 +17,13 @@ import java.util.stream.Stream;
  * creating thread uses an instance.
  */
 public final class Program {
-  private final List<String> words;
+  private final List<String> argv;
   private final Caller caller;
   private final Map<String, String> environment;
   private boolean readsInput = true;
 
-  public Program(List<String> words, Terminal terminal) {
-    this.words = words;
+  public Program(List<String> argv, Terminal terminal) {
+    this.argv = argv;
     caller = Caller.of(terminal.environment());
     environment = new LinkedHashMap<>(caller.environment());
   }
@@ -62,7 +62,7 @@ public final class Program {
       throw Failure.error("exec: environment variable contains NUL");
     }
     try {
-      return Posix.spawn(file, words, variables, ownDescriptors(), readsInput);
+      return Posix.spawn(file, argv, variables, ownDescriptors(), readsInput);
     } catch (IOException failed) {
       throw Failure.error("fork/exec " + file + ": " + failed.getMessage());
     }
@@ -75,7 +75,7 @@ public final class Program {
   }
 
   private String executable() {
-    var name = words.getFirst();
+    var name = argv.getFirst();
     if (name.contains("/")) {
       return name;
     }

@@ -28,7 +28,7 @@ public record Handover(List<String> notes) {
   }
 
   /** Whether the last call had no response within the command's timeout. */
-  public boolean isLate() {
+  public boolean isTimedOut() {
     return notes.contains("late");
   }
 

@@ -18,12 +18,12 @@ public record Terminal(InputStream in, Output out, Output err, Map<String, Strin
         new FileInputStream(FileDescriptor.in),
         new Output(new FileOutputStream(FileDescriptor.out)),
         new Output(new FileOutputStream(FileDescriptor.err)),
-        Started.environment(),
+        ProcessInputs.environment(),
         SystemTime.CLOCK);
   }
 
   /** Prints a line to standard error. Flushes standard output first, to keep the order on a shared terminal. */
-  public void complain(String line) {
+  public void printError(String line) {
     out.flush();
     err.println(line);
     err.flush();

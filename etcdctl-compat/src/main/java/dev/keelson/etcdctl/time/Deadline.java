@@ -6,7 +6,7 @@ import java.time.Duration;
 /** A deadline on the monotonic clock. Immutable. */
 public final class Deadline {
   /** Longer than any wait, and too short to overflow when added to a clock reading. */
-  private static final Duration FOR_EVER = Duration.ofDays(36_500);
+  private static final Duration FOREVER = Duration.ofDays(36_500);
 
   private final Time time;
   private final long atNanos;
@@ -19,12 +19,12 @@ public final class Deadline {
   }
 
   public static Deadline after(Duration timeout, Time time) {
-    var bounded = timeout.compareTo(FOR_EVER) < 0;
-    return new Deadline(time, bounded ? timeout : FOR_EVER, bounded);
+    var bounded = timeout.compareTo(FOREVER) < 0;
+    return new Deadline(time, bounded ? timeout : FOREVER, bounded);
   }
 
   public static Deadline never(Time time) {
-    return new Deadline(time, FOR_EVER, false);
+    return new Deadline(time, FOREVER, false);
   }
 
   public boolean isBounded() {

@@ -50,7 +50,7 @@ public record TlsFiles(String trusted, String certificate, String key, boolean u
   }
 
   /** Validates the files, and returns the error message of Go's client if they are unusable. */
-  public Optional<String> complaint() {
+  public Optional<String> validationError() {
     if (certificate.isEmpty() != key.isEmpty()) {
       return Optional.of("KeyFile and CertFile must both be present[key: " + key + ", cert: " + certificate + "]");
     }
@@ -68,23 +68,23 @@ public record TlsFiles(String trusted, String certificate, String key, boolean u
   }
 
   private static void requirePair(Certificate certificate, PrivateKey key) throws GeneralSecurityException {
-    var open = certificate.getPublicKey();
-    if (!open.getAlgorithm().equals(key.getAlgorithm())) {
+    var publicKey = certificate.getPublicKey();
+    if (!publicKey.getAlgorithm().equals(key.getAlgorithm())) {
       throw new GeneralSecurityException("tls: private key type does not match public key type");
     }
-    if (open instanceof RSAPublicKey one && key instanceof RSAPrivateCrtKey other
+    if (publicKey instanceof RSAPublicKey one && key instanceof RSAPrivateCrtKey other
         && !one.getModulus().equals(other.getModulus())) {
       throw new GeneralSecurityException("tls: private key does not match public key");
     }
   }
 
   /** Performs the TLS handshake on a connected socket, and offers {@code protocols} through ALPN. */
-  public Socket over(Socket plain, String host, int port, String... protocols) throws IOException {
-    return over(Optional.empty(), plain, host, port, protocols);
+  public Socket handshake(Socket plain, String host, int port, String... protocols) throws IOException {
+    return handshake(Optional.empty(), plain, host, port, protocols);
   }
 
   /** Uses the result of {@link #preload}, if it is present, instead of reading the files again. */
-  public Socket over(Optional<SSLContext> preloaded, Socket plain, String host, int port, String... protocols)
+  public Socket handshake(Optional<SSLContext> preloaded, Socket plain, String host, int port, String... protocols)
       throws IOException {
     try {
       var context = preloaded.isPresent() ? preloaded.get() : context();
@@ -136,7 +136,7 @@ public record TlsFiles(String trusted, String certificate, String key, boolean u
 
   private TrustManager @Nullable [] trust() throws GeneralSecurityException, IOException {
     if (unverified) {
-      return new TrustManager[] {new TrustEverybody()};
+      return new TrustManager[] {new TrustAllCertificates()};
     }
     if (trusted.isEmpty()) {
       return null;

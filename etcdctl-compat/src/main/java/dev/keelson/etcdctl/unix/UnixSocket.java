@@ -22,7 +22,7 @@ public final class UnixSocket extends Socket {
   private final SocketChannel channel;
   private final InputStream input;
   private final OutputStream output;
-  private volatile int readMillisMax;
+  private volatile int readTimeoutMillis;
 
   private UnixSocket(SocketChannel channel) {
     this.channel = channel;
@@ -46,12 +46,12 @@ public final class UnixSocket extends Socket {
 
   @Override
   public void setSoTimeout(int millis) {
-    readMillisMax = millis;
+    readTimeoutMillis = millis;
   }
 
   @Override
   public int getSoTimeout() {
-    return readMillisMax;
+    return readTimeoutMillis;
   }
 
   /** Does nothing, because Unix sockets have no Nagle algorithm. */
@@ -96,27 +96,27 @@ public final class UnixSocket extends Socket {
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
-      int millis = readMillisMax;
+      int millis = readTimeoutMillis;
       if (millis == 0) {
         return in.read(into, offset, length);
       }
-      var answered = new CompletableFuture<Boolean>();
-      var _ = answered.completeOnTimeout(false, millis, TimeUnit.MILLISECONDS).thenAccept(this::hangUpUnless);
+      var completed = new CompletableFuture<Boolean>();
+      var _ = completed.completeOnTimeout(false, millis, TimeUnit.MILLISECONDS).thenAccept(this::closeUnless);
       try {
         return in.read(into, offset, length);
-      } catch (AsynchronousCloseException late) {
+      } catch (AsynchronousCloseException timedOut) {
         throw new SocketTimeoutException("Read timed out");
       } finally {
-        answered.complete(true);
+        completed.complete(true);
       }
     }
 
-    private void hangUpUnless(boolean answered) {
+    private void closeUnless(boolean completed) {
       try {
-        if (!answered) {
+        if (!completed) {
           channel.close();
         }
-      } catch (IOException alreadyGone) {
+      } catch (IOException alreadyClosed) {
         // The reading thread gets an exception.
         return;
       }

@@ -13,7 +13,7 @@ final class Help {
 
   private Help() {}
 
-  static String ofProgram() {
+  static String programHelp() {
     var text = new StringBuilder("""
         NAME:
            etcdctl - command-line client for etcd's v2 API
@@ -25,7 +25,7 @@ final class Help {
         """);
     var rows = new LinkedHashMap<String, String>();
     for (var command : CommandTable.all()) {
-      rows.merge(command.family(), command.isInFamily() ? command.member() : command.summary(),
+      rows.merge(command.group(), command.isSubcommand() ? command.subcommand() : command.summary(),
           (before, next) -> before + ", " + next);
     }
     rows.forEach((name, what) -> row(text, name, what));
@@ -35,11 +35,11 @@ final class Help {
         .toString();
   }
 
-  static String ofFamily(String word) {
+  static String groupHelp(String word) {
     var text = new StringBuilder("NAME:\n   etcdctl " + word + "\n\nUSAGE:\n   etcdctl " + word
         + " command [options] [arguments]\n\nCOMMANDS:\n");
-    var family = CommandTable.family(word);
-    family.forEach(command -> row(text, command.member(), command.summary()));
+    var family = CommandTable.subcommands(word);
+    family.forEach(command -> row(text, command.subcommand(), command.summary()));
     return text.append("\nEXAMPLE:\n").append(INDENT).append(family.getFirst().example()).append('\n').toString();
   }
 

@@ -22,7 +22,7 @@ public final class V2Program {
   /** The version of etcdctl that this program imitates. */
   private static final String VERSION = "3.4.23";
 
-  private static final Flag HELP = Flag.truth("help h", "print this help");
+  private static final Flag HELP = Flag.bool("help h", "print this help");
 
   private final Terminal terminal;
   private final GlobalFlags global;
@@ -37,51 +37,51 @@ public final class V2Program {
     try {
       var flags = new FlagReader(GlobalFlags.FLAGS).read(arguments);
       return new V2Program(terminal, new GlobalFlags(flags, terminal.environment())).run(flags.words());
-    } catch (FlagException wrong) {
-      terminal.out().print("Incorrect Usage. " + wrong.text() + "\n\n" + Help.ofProgram());
-      terminal.complain(wrong.text());
+    } catch (FlagException invalid) {
+      terminal.out().print("Incorrect Usage. " + invalid.text() + "\n\n" + Help.programHelp());
+      terminal.printError(invalid.text());
       return ExitCode.BAD_ARGUMENTS;
     } catch (Failure failure) {
       if (!failure.text().isEmpty()) {
-        terminal.complain(failure.text());
+        terminal.printError(failure.text());
       }
       return failure.exitCode();
     }
   }
 
   private int run(List<String> words) {
-    if (global.flags().truth("version")) {
+    if (global.flags().bool("version")) {
       terminal.out().println("etcdctl version: " + VERSION + "\nAPI version: 2");
       return ExitCode.SUCCESS;
     }
-    if (words.isEmpty() || global.flags().truth("help")) {
-      return show(Help.ofProgram());
+    if (words.isEmpty() || global.flags().bool("help")) {
+      return show(Help.programHelp());
     }
     var rest = words.subList(1, words.size());
     return switch (words.getFirst()) {
       case "help", "h" -> help(rest);
-      case String family when !CommandTable.family(family).isEmpty() -> runOfFamily(family, rest);
+      case String group when !CommandTable.subcommands(group).isEmpty() -> runSubcommand(group, rest);
       case String name -> CommandTable.find(name).map(command -> run(command, rest)).orElseGet(() -> unknown(name));
     };
   }
 
-  private int runOfFamily(String family, List<String> rest) {
+  private int runSubcommand(String group, List<String> rest) {
     if (rest.isEmpty() || List.of("-h", "--help", "-help", "help", "h").contains(rest.getFirst())) {
-      return show(Help.ofFamily(family));
+      return show(Help.groupHelp(group));
     }
     var name = rest.getFirst();
-    return CommandTable.find(family + " " + name)
+    return CommandTable.find(group + " " + name)
         .map(command -> run(command, rest.subList(1, rest.size())))
         .orElseGet(() -> unknown(name));
   }
 
   private int help(List<String> rest) {
     if (rest.isEmpty()) {
-      return show(Help.ofProgram());
+      return show(Help.programHelp());
     }
     var name = rest.getFirst();
-    if (!CommandTable.family(name).isEmpty()) {
-      return show(Help.ofFamily(name));
+    if (!CommandTable.subcommands(name).isEmpty()) {
+      return show(Help.groupHelp(name));
     }
     return CommandTable.find(name).map(command -> show(Help.of(command))).orElseGet(() -> unknown(name));
   }
@@ -92,7 +92,7 @@ public final class V2Program {
   }
 
   private int unknown(String name) {
-    terminal.complain("No help topic for '" + name + "'");
+    terminal.printError("No help topic for '" + name + "'");
     return ExitCode.UNKNOWN_COMMAND;
   }
 
@@ -101,15 +101,15 @@ public final class V2Program {
     known.add(HELP);
     var reader = new FlagReader(known);
     try {
-      var flags = command.wraps() ? reader.readBefore(arguments) : reader.read(reader.flagsFirst(arguments));
-      if (flags.truth(HELP.name())) {
+      var flags = command.wraps() ? reader.readUntilDashes(arguments) : reader.read(reader.flagsFirst(arguments));
+      if (flags.bool(HELP.name())) {
         return show(Help.of(command));
       }
       command.action().run(new Session(terminal, global, flags, new Random()));
       return ExitCode.SUCCESS;
-    } catch (FlagException wrong) {
-      terminal.out().print("Incorrect Usage: " + wrong.text() + "\n\n" + Help.of(command));
-      terminal.complain(wrong.text());
+    } catch (FlagException invalid) {
+      terminal.out().print("Incorrect Usage: " + invalid.text() + "\n\n" + Help.of(command));
+      terminal.printError(invalid.text());
       return ExitCode.BAD_ARGUMENTS;
     } catch (ClientException failed) {
       throw Failures.of(failed, ExitCode.SERVER_ERROR);

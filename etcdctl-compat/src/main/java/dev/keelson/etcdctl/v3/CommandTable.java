@@ -69,31 +69,31 @@ final class CommandTable {
     if (isGroup(path) || find(path) != null) {
       return Optional.of(words.getLast());
     }
-    var meant = PATHS.stream()
+    var candidates = PATHS.stream()
         .filter(known -> known.startsWith(path))
         .map(known -> known.split(" ", -1))
         .filter(known -> known.length >= words.size())
         .map(known -> known[words.size() - 1])
         .distinct().toList();
-    return meant.size() == 1 ? Optional.of(meant.getFirst()) : Optional.empty();
+    return candidates.size() == 1 ? Optional.of(candidates.getFirst()) : Optional.empty();
   }
 
   /** Returns suggestions for a misspelled command, as cobra does. */
   static List<String> similarTo(String word) {
-    return families().keySet().stream()
+    return groups().keySet().stream()
         .filter(first -> first.startsWith(word.toLowerCase(Locale.ROOT))
             || EditDistance.of(word.toLowerCase(Locale.ROOT), first) <= SIMILAR_EDITS_MAX)
         .toList();
   }
 
   /** Returns each top-level command with its subcommands, if any. */
-  static SortedMap<String, List<String>> families() {
-    var families = new TreeMap<String, List<String>>();
+  static SortedMap<String, List<String>> groups() {
+    var groups = new TreeMap<String, List<String>>();
     for (var path : PATHS) {
       var words = List.of(path.split(" "));
-      families.merge(words.getFirst(), words.subList(1, words.size()), (some, more) ->
+      groups.merge(words.getFirst(), words.subList(1, words.size()), (some, more) ->
           Stream.concat(some.stream(), more.stream()).toList());
     }
-    return families;
+    return groups;
   }
 }

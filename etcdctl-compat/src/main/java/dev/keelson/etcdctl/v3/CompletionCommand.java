@@ -34,8 +34,8 @@ final class CompletionCommand {
     lines.add("    [[ $word == -* ]] || path=\"${path:+$path }$word\"");
     lines.add("  done");
     lines.add("  case $path in");
-    lines.add("    '') words='" + String.join(" ", CommandTable.families().keySet()) + "' ;;");
-    CommandTable.families().forEach((first, more) -> {
+    lines.add("    '') words='" + String.join(" ", CommandTable.groups().keySet()) + "' ;;");
+    CommandTable.groups().forEach((first, more) -> {
       if (!more.isEmpty()) {
         lines.add("    '" + first + "') words='" + String.join(" ", more) + "' ;;");
       }

@@ -9,7 +9,7 @@ import dev.keelson.etcdctl.command.UsageException;
 import dev.keelson.etcdctl.terminal.ExitCode;
 import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.terminal.Terminal;
-import dev.keelson.etcdctl.v3.client.HeadStart;
+import dev.keelson.etcdctl.v3.client.ClassPreloader;
 import dev.keelson.etcdctl.v3.session.GlobalFlags;
 import dev.keelson.etcdctl.v3.session.Session;
 import java.util.ArrayList;
@@ -21,19 +21,19 @@ public final class V3Program {
 
   /** Runs one command and returns its exit code. */
   public static int run(List<String> arguments, Terminal terminal) {
-    HeadStart.begin();
+    ClassPreloader.begin();
     try {
       return dispatch(arguments, terminal);
     } catch (Failure failure) {
       if (!failure.text().isEmpty()) {
-        terminal.complain("Error: " + failure.text());
+        terminal.printError("Error: " + failure.text());
       }
       return failure.exitCode();
-    } catch (InterruptedException ended) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       return ExitCode.INTERRUPTED;
     } catch (Exception fault) {
-      terminal.complain("Error: " + fault);
+      terminal.printError("Error: " + fault);
       return ExitCode.ERROR;
     }
   }
@@ -42,22 +42,22 @@ public final class V3Program {
     var path = CommandPath.find(arguments, GlobalFlags.ALL, CommandTable::complete);
     var name = String.join(" ", path.names());
     var command = CommandTable.find(name);
-    return command == null ? page(name, path, terminal) : execute(command, path.rest(), terminal);
+    return command == null ? printHelp(name, path, terminal) : execute(command, path.rest(), terminal);
   }
 
   private static int execute(Command<Session> command, List<String> rest, Terminal terminal) throws Exception {
     try {
       var read = new CommandLineReader(flags(command.flags())).read(rest);
-      if (read.truth("help")) {
-        new HelpPage(terminal.out()).command(command);
+      if (read.bool("help")) {
+        new HelpPrinter(terminal.out()).command(command);
         return ExitCode.SUCCESS;
       }
       try (var session = new Session(terminal, read)) {
         command.action().run(session);
       }
       return ExitCode.SUCCESS;
-    } catch (UsageException wrong) {
-      return misused(wrong, () -> new HelpPage(terminal.out()).command(command), terminal);
+    } catch (UsageException invalid) {
+      return reportUsageError(invalid, () -> new HelpPrinter(terminal.out()).command(command), terminal);
     }
   }
 
@@ -69,8 +69,8 @@ public final class V3Program {
   }
 
   /** Prints help for a command line that names no command, or reports an unknown command. */
-  private static int page(String group, CommandPath path, Terminal terminal) throws Exception {
-    var help = new HelpPage(terminal.out());
+  private static int printHelp(String group, CommandPath path, Terminal terminal) throws Exception {
+    var help = new HelpPrinter(terminal.out());
     try {
       var words = new CommandLineReader(flags(List.of())).read(path.rest()).words();
       if (!group.isEmpty()) {
@@ -89,8 +89,8 @@ public final class V3Program {
         }
         default -> unknown(path, terminal);
       };
-    } catch (UsageException wrong) {
-      return misused(wrong, group.isEmpty() ? help::root : () -> help.group(group), terminal);
+    } catch (UsageException invalid) {
+      return reportUsageError(invalid, group.isEmpty() ? help::root : () -> help.group(group), terminal);
     }
   }
 
@@ -101,11 +101,11 @@ public final class V3Program {
   }
 
   /** Prints the error before and after the help, because etcdctl and cobra each print it once. */
-  private static int misused(UsageException wrong, Runnable page, Terminal terminal) {
-    terminal.complain("Error: " + wrong.text());
-    page.run();
-    terminal.complain("");
-    terminal.complain("Error: " + wrong.text());
+  private static int reportUsageError(UsageException invalid, Runnable helpPrinter, Terminal terminal) {
+    terminal.printError("Error: " + invalid.text());
+    helpPrinter.run();
+    terminal.printError("");
+    terminal.printError("Error: " + invalid.text());
     return ExitCode.ERROR;
   }
 
@@ -114,9 +114,9 @@ public final class V3Program {
     var similar = CommandTable.similarTo(word);
     var text = "unknown command " + GoQuote.quote(word) + " for \"etcdctl\""
         + (similar.isEmpty() ? "" : "\n\nDid you mean this?\n\t" + String.join("\n\t", similar) + "\n");
-    terminal.complain("Error: " + text);
-    terminal.complain("Run 'etcdctl --help' for usage.");
-    terminal.complain("Error: " + text);
+    terminal.printError("Error: " + text);
+    terminal.printError("Run 'etcdctl --help' for usage.");
+    terminal.printError("Error: " + text);
     return ExitCode.ERROR;
   }
 }

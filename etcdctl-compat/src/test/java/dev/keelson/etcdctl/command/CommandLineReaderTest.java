@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** The words of every refusal are pflag's. */
 final class CommandLineReaderTest {
   private static final List<Flag> FLAGS = List.of(
-      Flag.truth("prefix", ""), Flag.number("limit", 0, ""), Flag.text("write-out", "simple", "").letter('w'),
+      Flag.bool("prefix", ""), Flag.number("limit", 0, ""), Flag.text("write-out", "simple", "").letter('w'),
       Flag.texts("endpoints", "a,b", ""), Flag.duration("wait", "2s", ""));
 
   private static Arguments read(String... line) throws UsageException {
@@ -44,10 +44,10 @@ final class CommandLineReaderTest {
 
   @Test
   void a_truth_may_be_denied_and_takes_no_word_after_it() throws UsageException {
-    assertTrue(read("--prefix", "true").truth("prefix"));
+    assertTrue(read("--prefix", "true").bool("prefix"));
     assertEquals(List.of("true"), read("--prefix", "true").words());
-    assertFalse(read("--prefix=false").truth("prefix"));
-    assertTrue(read("--prefix=1").truth("prefix"));
+    assertFalse(read("--prefix=false").bool("prefix"));
+    assertTrue(read("--prefix=1").bool("prefix"));
   }
 
   @Test
@@ -60,8 +60,8 @@ final class CommandLineReaderTest {
   void two_dashes_end_the_flags() throws UsageException {
     var arguments = read("k", "--", "--limit", "x");
     assertEquals(List.of("k", "--limit", "x"), arguments.words());
-    assertEquals(List.of("k"), arguments.before());
-    assertEquals(List.of("--limit", "x"), arguments.after());
+    assertEquals(List.of("k"), arguments.beforeDashes());
+    assertEquals(List.of("--limit", "x"), arguments.afterDashes());
   }
 
   @Test

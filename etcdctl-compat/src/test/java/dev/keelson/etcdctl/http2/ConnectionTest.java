@@ -44,7 +44,7 @@ final class ConnectionTest {
     return Deadline.after(Duration.ofSeconds(20), SystemTime.CLOCK);
   }
 
-  private static Arrival arrival(Exchange exchange) throws InterruptedException {
+  private static StreamEvent arrival(Exchange exchange) throws InterruptedException {
     var arrival = exchange.receive(soon());
     assertNotNull(arrival, "nothing came");
     return arrival;
@@ -63,23 +63,23 @@ final class ConnectionTest {
     peer.respond(1, List.of(new HeaderField(":status", "200")), false);
     peer.send(Frame.DATA, 0, 1, 7, 8);
     peer.respond(1, List.of(new HeaderField("grpc-status", "0")), true);
-    assertEquals(new Arrival.Fields(List.of(new HeaderField(":status", "200")), false), arrival(exchange));
-    assertEquals(2, assertInstanceOf(Arrival.Data.class, arrival(exchange)).bytes().remaining());
-    assertEquals(new Arrival.Fields(List.of(new HeaderField("grpc-status", "0")), true), arrival(exchange));
+    assertEquals(new StreamEvent.Fields(List.of(new HeaderField(":status", "200")), false), arrival(exchange));
+    assertEquals(2, assertInstanceOf(StreamEvent.Data.class, arrival(exchange)).bytes().remaining());
+    assertEquals(new StreamEvent.Fields(List.of(new HeaderField("grpc-status", "0")), true), arrival(exchange));
     assertTrue(connection.isIdle());
   }
 
   @Test
   void only_one_keeps_a_connection_alive() {
-    assertTrue(connection.takeKeepAlive());
-    assertFalse(connection.takeKeepAlive());
+    assertTrue(connection.claimKeepAlive());
+    assertFalse(connection.claimKeepAlive());
   }
 
   @Test
   void padding_is_taken_off_and_still_costs_window() throws Exception {
     var exchange = connection.start(REQUEST);
     peer.send(Frame.DATA, Frame.PADDED, 1, 3, 42, 0, 0, 0);
-    var data = assertInstanceOf(Arrival.Data.class, arrival(exchange));
+    var data = assertInstanceOf(StreamEvent.Data.class, arrival(exchange));
     assertEquals(42, data.bytes().get());
     assertFalse(data.bytes().hasRemaining());
     assertEquals(5, data.cost());
@@ -131,9 +131,9 @@ final class ConnectionTest {
     var first = connection.start(REQUEST);
     var second = connection.start(REQUEST);
     peer.send(Frame.RST_STREAM, 0, 1, 0, 0, 0, 7);
-    assertEquals(new Arrival.Reset(ErrorCode.REFUSED_STREAM), arrival(first));
+    assertEquals(new StreamEvent.Reset(ErrorCode.REFUSED_STREAM), arrival(first));
     peer.respond(3, List.of(new HeaderField(":status", "200")), true);
-    assertInstanceOf(Arrival.Fields.class, arrival(second));
+    assertInstanceOf(StreamEvent.Fields.class, arrival(second));
   }
 
   @Test
@@ -141,11 +141,11 @@ final class ConnectionTest {
     var first = connection.start(REQUEST);
     var second = connection.start(REQUEST);
     peer.send(Frame.GOAWAY, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0);
-    assertTrue(assertInstanceOf(Arrival.Lost.class, arrival(second)).unprocessed());
+    assertTrue(assertInstanceOf(StreamEvent.Lost.class, arrival(second)).unprocessed());
     peer.respond(1, List.of(new HeaderField(":status", "200")), true);
-    assertInstanceOf(Arrival.Fields.class, arrival(first));
+    assertInstanceOf(StreamEvent.Fields.class, arrival(first));
     assertTrue(connection.hasEnded());
-    assertTrue(assertInstanceOf(Arrival.Lost.class, arrival(connection.start(REQUEST))).unprocessed());
+    assertTrue(assertInstanceOf(StreamEvent.Lost.class, arrival(connection.start(REQUEST))).unprocessed());
   }
 
   @Test
@@ -153,14 +153,14 @@ final class ConnectionTest {
     var exchange = connection.start(REQUEST);
     peer.next(Frame.HEADERS);
     peer.close();
-    assertFalse(assertInstanceOf(Arrival.Lost.class, arrival(exchange)).unprocessed());
+    assertFalse(assertInstanceOf(StreamEvent.Lost.class, arrival(exchange)).unprocessed());
   }
 
   @Test
   void a_frame_for_a_stream_that_never_was_ends_the_connection() throws Exception {
     var exchange = connection.start(REQUEST);
     peer.send(Frame.DATA, 0, 9, 1);
-    assertInstanceOf(Arrival.Lost.class, arrival(exchange));
+    assertInstanceOf(StreamEvent.Lost.class, arrival(exchange));
     assertEquals(ErrorCode.PROTOCOL_ERROR.number(), peer.next(Frame.GOAWAY).payload().getInt(4));
   }
 
@@ -180,7 +180,7 @@ final class ConnectionTest {
     peer.send(Frame.DATA, 0, 1, 1);
     var other = connection.start(REQUEST);
     peer.respond(3, List.of(new HeaderField(":status", "200")), true);
-    assertInstanceOf(Arrival.Fields.class, arrival(other));
+    assertInstanceOf(StreamEvent.Fields.class, arrival(other));
   }
 
   @Test
@@ -189,7 +189,7 @@ final class ConnectionTest {
     var piece = new int[Http2Limits.FRAME_BYTES_MAX];
     for (var i = 0; i < Http2Limits.RECEIVE_WINDOW_BYTES / 2 / piece.length; i++) {
       peer.send(Frame.DATA, 0, 1, piece);
-      assertInstanceOf(Arrival.Data.class, arrival(exchange));
+      assertInstanceOf(StreamEvent.Data.class, arrival(exchange));
     }
     peer.next(Frame.WINDOW_UPDATE); // the connection's, right at the start
     assertEquals(Http2Limits.RECEIVE_WINDOW_BYTES / 2, peer.next(Frame.WINDOW_UPDATE).payload().getInt());
@@ -200,11 +200,11 @@ final class ConnectionTest {
   void what_another_connection_received_is_read_as_if_it_had_come_here() throws Exception {
     var hello = "000000040000000000";
     var refusal = "00000403000000000100000007";
-    assertEquals(new Arrival.Reset(ErrorCode.REFUSED_STREAM), replayed(hello + refusal));
-    assertEquals(new Arrival.Lost("EOF", false), replayed(hello));
+    assertEquals(new StreamEvent.Reset(ErrorCode.REFUSED_STREAM), replayed(hello + refusal));
+    assertEquals(new StreamEvent.Lost("EOF", false), replayed(hello));
   }
 
-  private static Arrival replayed(String received) throws Exception {
+  private static StreamEvent replayed(String received) throws Exception {
     return arrival(Connection.replay(new ByteArrayInputStream(HexFormat.of().parseHex(received)), 1).getFirst());
   }
 }

@@ -33,7 +33,7 @@ final class FakePeer implements AutoCloseable {
   Connection connect() throws IOException {
     send(Frame.SETTINGS, 0, 0); // waits in the socket until our side reads
     ours.setSoTimeout(GREETING_MILLIS);
-    var connection = Connection.over(ours);
+    var connection = Connection.open(ours);
     theirs.getInputStream().skipNBytes(PREFACE_BYTES);
     return connection;
   }

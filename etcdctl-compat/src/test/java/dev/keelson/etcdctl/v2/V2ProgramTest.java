@@ -165,7 +165,7 @@ final class V2ProgramTest {
     assertFits(new String[] {"--help"});
     for (var command : CommandTable.all()) {
       assertFits((command.name() + " --help").split(" "));
-      assertFits(new String[] {"help", command.family()});
+      assertFits(new String[] {"help", command.group()});
     }
   }
 

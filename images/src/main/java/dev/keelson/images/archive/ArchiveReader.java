@@ -5,7 +5,7 @@ import dev.keelson.base.UserError;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ public final class ArchiveReader {
    * @throws UserError if any image of the archive is unusable
    * @throws IOException if the blobs cannot be written
    */
-  public static Map<ImageName, Image> read(String source, InputStream in, Scratch scratch) throws IOException {
+  public static Map<ImageName, Image> read(String source, InputStream in, ScratchDirectory scratch) throws IOException {
     var images = new LinkedHashMap<ImageName, Image>();
     read(source, in, scratch, List.of(Product.architecture()))
         .forEach((name, variants) -> images.put(name, variants.values().iterator().next()));
@@ -35,17 +35,17 @@ public final class ArchiveReader {
 
   /** Returns each image's variants for the given architectures, at least one. This machine's must be listed first. */
   public static Map<ImageName, Map<String, Image>> read(
-      String source, InputStream in, Scratch scratch, List<String> architectures) throws IOException {
+      String source, InputStream in, ScratchDirectory scratch, List<String> architectures) throws IOException {
     try {
-      var images = images(Entries.unpack(in, scratch), scratch, architectures);
+      var images = images(ArchiveEntries.unpack(in, scratch), scratch, architectures);
       if (images.isEmpty()) {
-        throw BadArchive.foreign("it lists no image");
+        throw BadArchive.notAnImage("it lists no image");
       }
       var checked = new HashSet<Image>();
       for (var image : images.entrySet()) {
         for (var variant : image.getValue().values()) {
           if (checked.add(variant)) {
-            ImageCheck.layers(image.getKey(), variant);
+            ImageCheck.verifyLayers(image.getKey(), variant);
           }
         }
       }
@@ -56,8 +56,8 @@ public final class ArchiveReader {
   }
 
   /** Prefers the OCI layout if an archive has both formats, because it preserves the image's digest. */
-  private static Map<ImageName, Map<String, Image>> images(Entries entries, Scratch scratch, List<String> architectures)
-      throws IOException {
+  private static Map<ImageName, Map<String, Image>> images(ArchiveEntries entries, ScratchDirectory scratch,
+      List<String> architectures) throws IOException {
     var index = entries.find(ArchiveWriter.INDEX);
     var docker = entries.find(ArchiveWriter.DOCKER_MANIFEST);
     if (index.isPresent()) {
@@ -74,28 +74,28 @@ public final class ArchiveReader {
   }
 
   private static Map<ImageName, Map<String, Image>> dockerImages(
-      Entries entries, Blob list, Scratch scratch, List<String> architectures) throws IOException {
+      ArchiveEntries entries, Blob list, ScratchDirectory scratch, List<String> architectures) throws IOException {
     var images = new LinkedHashMap<ImageName, Map<String, Image>>();
-    for (var entry : Entries.json(list, ArchiveWriter.DOCKER_MANIFEST)) {
+    for (var entry : ArchiveEntries.json(list, ArchiveWriter.DOCKER_MANIFEST)) {
       if (!entry.path("Config").isTextual()) {
-        throw BadArchive.foreign("its manifest.json does not describe images");
+        throw BadArchive.notAnImage("its manifest.json does not describe images");
       }
-      var config = entries.get(entry.path("Config").asText()).as(Blob.CONFIG);
+      var config = entries.get(entry.path("Config").asText()).withMediaType(Blob.CONFIG);
       var claimed = entry.path("Config").asText().replaceAll(".*[/:]|\\.json$", "");
       if (claimed.matches("[0-9a-f]{64}") && !claimed.equals(config.sha256())) {
         throw BadArchive.damaged("the configuration " + claimed + " has the wrong checksum");
       }
       var layers = new ArrayList<Blob>();
       for (var layer : entry.path("Layers")) {
-        layers.add(ImageCheck.typed(entries.get(layer.asText())));
+        layers.add(ImageCheck.withMediaType(entries.get(layer.asText())));
       }
       if (entry.path("RepoTags").isEmpty()) {
         throw ImageCheck.unnamed();
       }
-      var platform = ImageCheck.platform(ImageCheck.config(config));
+      var platform = ImageCheck.platform(ImageCheck.parseConfig(config));
       var image = Image.of(config, layers, scratch);
       for (var tag : entry.path("RepoTags")) {
-        var name = ImageCheck.name(tag.asText());
+        var name = ImageCheck.parseName(tag.asText());
         var architecture = architectures.stream().filter(each -> platform.equals("linux/" + each)).findFirst()
             .orElseThrow(() -> ImageCheck.otherPlatform(name, List.of(platform)));
         images.computeIfAbsent(name, _ -> new LinkedHashMap<>()).put(architecture, image);

@@ -23,16 +23,16 @@ public final class ArchiveWriter {
   static final String INDEX = "index.json";
   static final String DOCKER_MANIFEST = "manifest.json";
   static final String BLOBS = "blobs/sha256/";
-  static final String FULL_NAME = "io.containerd.image.name";
-  static final String REFERENCE = "org.opencontainers.image.ref.name";
+  static final String NAME_ANNOTATION = "io.containerd.image.name";
+  static final String REF_ANNOTATION = "org.opencontainers.image.ref.name";
 
-  private static final int READABLE = 0644;
+  private static final int FILE_MODE = 0644;
 
   private ArchiveWriter() {}
 
   public static void write(Map<ImageName, Image> images, Path file) throws IOException {
     Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
-    AtomicFile.at(file).withHiddenDraft().write(out -> write(images, out));
+    AtomicFile.at(file).withHiddenTempName().write(out -> write(images, out));
   }
 
   /** Closes the stream. */
@@ -42,13 +42,13 @@ public final class ArchiveWriter {
     var blobs = new TreeMap<String, Path>();
     images.values().forEach(image -> image.blobs().forEach(blob -> blobs.put(path(blob), blob.file())));
     try (var tar = new Tar(out)) {
-      tar.file("oci-layout", READABLE, Json.bytes(Json.object().put("imageLayoutVersion", "1.0.0")));
-      tar.file(INDEX, READABLE, Json.bytes(index(sorted)));
-      tar.file(DOCKER_MANIFEST, READABLE, Json.bytes(dockerManifest(sorted)));
+      tar.file("oci-layout", FILE_MODE, Json.bytes(Json.object().put("imageLayoutVersion", "1.0.0")));
+      tar.file(INDEX, FILE_MODE, Json.bytes(index(sorted)));
+      tar.file(DOCKER_MANIFEST, FILE_MODE, Json.bytes(dockerManifest(sorted)));
       tar.directory("blobs", 0755);
       tar.directory("blobs/sha256", 0755);
       for (var blob : blobs.entrySet()) {
-        tar.file(blob.getKey(), READABLE, blob.getValue());
+        tar.file(blob.getKey(), FILE_MODE, blob.getValue());
       }
     }
   }
@@ -58,7 +58,7 @@ public final class ArchiveWriter {
     var manifests = index.putArray("manifests");
     images.forEach((name, image) -> {
       var descriptor = image.manifest().descriptor();
-      descriptor.putObject("annotations").put(FULL_NAME, name.toString()).put(REFERENCE, name.tag());
+      descriptor.putObject("annotations").put(NAME_ANNOTATION, name.toString()).put(REF_ANNOTATION, name.tag());
       manifests.add(descriptor);
     });
     return index;

@@ -6,20 +6,20 @@ import java.io.IOException;
 final class BadArchive extends IOException {
   private static final long serialVersionUID = 1L;
 
-  BadArchive(String predicate) {
-    super(predicate);
+  BadArchive(String message) {
+    super(message);
   }
 
   static BadArchive damaged(String detail) {
     return new BadArchive("is truncated or damaged (" + detail + "): save or copy it again");
   }
 
-  static BadArchive foreign(String detail) {
+  static BadArchive notAnImage(String detail) {
     return new BadArchive("is not an image archive (" + detail + "): create one with \"docker save -o FILE NAME\"");
   }
 
   /** Shortens text from an archive and replaces its control characters, for display in a terminal. */
-  static String shown(String text) {
+  static String printable(String text) {
     var line = text.replaceAll("\\p{Cc}", "?");
     return line.length() > 200 ? line.substring(0, 200) + "..." : line;
   }

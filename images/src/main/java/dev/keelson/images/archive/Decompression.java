@@ -43,12 +43,12 @@ final class Decompression {
       case NONE -> in;
       case GZIP -> GzipCompressorInputStream.builder().setInputStream(in).setDecompressConcatenated(true).get();
       case BZIP2 -> new BZip2CompressorInputStream(in, true);
-      case ZSTD -> through("zstd", "zstd", in);
-      case XZ -> through("xz", "xz-utils", in);
+      case ZSTD -> pipeThrough("zstd", "zstd", in);
+      case XZ -> pipeThrough("xz", "xz-utils", in);
     }, BUFFER_BYTES);
   }
 
-  private static InputStream through(String program, String debianPackage, InputStream in) throws BadArchive {
+  private static InputStream pipeThrough(String program, String debianPackage, InputStream in) throws BadArchive {
     Process process;
     try {
       process = new ProcessBuilder(program, "-dc").redirectError(ProcessBuilder.Redirect.DISCARD).start();

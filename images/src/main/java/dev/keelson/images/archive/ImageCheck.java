@@ -1,6 +1,6 @@
 package dev.keelson.images.archive;
 
-import static dev.keelson.images.archive.BadArchive.shown;
+import static dev.keelson.images.archive.BadArchive.printable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.base.Product;
@@ -27,7 +27,7 @@ final class ImageCheck {
   }
 
   static BadArchive otherPlatform(ImageName name, Collection<String> platforms) {
-    return new BadArchive("has " + name.familiar() + " for " + shown(String.join(", ", platforms))
+    return new BadArchive("has " + name.familiar() + " for " + printable(String.join(", ", platforms))
         + ", but this machine is " + PLATFORM + ": build or pull the image with --platform=" + PLATFORM);
   }
 
@@ -36,41 +36,41 @@ final class ImageCheck {
         + "\"docker save -o FILE NAME:TAG\"");
   }
 
-  static ImageName name(String text) throws BadArchive {
-    return ImageName.parse(text).orElseThrow(() -> new BadArchive("has the invalid image name \"" + shown(text)
+  static ImageName parseName(String text) throws BadArchive {
+    return ImageName.parse(text).orElseThrow(() -> new BadArchive("has the invalid image name \"" + printable(text)
         + "\": tag the image with a name such as example.com/app:1.0, and save it again"));
   }
 
-  static JsonNode config(Blob config) throws BadArchive {
-    var document = Entries.json(config, "the configuration of an image");
+  static JsonNode parseConfig(Blob config) throws BadArchive {
+    var document = ArchiveEntries.json(config, "the configuration of an image");
     if (!document.path("rootfs").isObject()) {
-      throw BadArchive.foreign("it has an artifact without a root file system");
+      throw BadArchive.notAnImage("it has an artifact without a root file system");
     }
     return document;
   }
 
   /** Verifies the layers against the configuration. A mismatch would make every node fail to unpack the image. */
-  static void layers(ImageName name, Image image) throws IOException {
-    var diffIds = config(image.config()).path("rootfs").path("diff_ids");
+  static void verifyLayers(ImageName name, Image image) throws IOException {
+    var diffIds = parseConfig(image.config()).path("rootfs").path("diff_ids");
     if (diffIds.size() != image.layers().size()) {
       throw BadArchive.damaged(name.familiar() + " has " + image.layers().size() + " of " + diffIds.size() + " layers");
     }
     for (var i = 0; i < diffIds.size(); i++) {
-      if (!isLayer(image.layers().get(i), diffIds.path(i).asText())) {
+      if (!matchesDiffId(image.layers().get(i), diffIds.path(i).asText())) {
         throw BadArchive.damaged("layer " + (i + 1) + " of " + name.familiar() + " has the wrong checksum");
       }
     }
   }
 
-  private static boolean isLayer(Blob layer, String diffId) throws IOException {
+  private static boolean matchesDiffId(Blob layer, String diffId) throws IOException {
     if (layer.digest().equals(diffId)) {
       return true;
     }
     var hash = Sha256.newDigest();
     try (var file = Files.newInputStream(layer.file()); var content = Decompression.open(file)) {
       content.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), hash));
-    } catch (BadArchive explained) {
-      throw explained;
+    } catch (BadArchive bad) {
+      throw bad;
     } catch (IOException corrupt) {
       return false;
     }
@@ -78,13 +78,13 @@ final class ImageCheck {
   }
 
   /** Sets the media type from the content, because {@code docker save} does not record a layer's compression. */
-  static Blob typed(Blob layer) throws IOException {
+  static Blob withMediaType(Blob layer) throws IOException {
     try (var in = new BufferedInputStream(Files.newInputStream(layer.file()))) {
-      return layer.as(switch (Decompression.format(in)) {
+      return layer.withMediaType(switch (Decompression.format(in)) {
         case NONE -> Blob.LAYER;
         case GZIP -> Blob.GZIP_LAYER;
         case ZSTD -> Blob.LAYER + "+zstd";
-        case BZIP2, XZ -> throw BadArchive.foreign("containerd cannot unpack layers in bzip2 or xz");
+        case BZIP2, XZ -> throw BadArchive.notAnImage("containerd cannot unpack layers in bzip2 or xz");
       });
     }
   }

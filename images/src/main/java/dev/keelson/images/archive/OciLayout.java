@@ -1,6 +1,6 @@
 package dev.keelson.images.archive;
 
-import static dev.keelson.images.archive.BadArchive.shown;
+import static dev.keelson.images.archive.BadArchive.printable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.images.oci.Blob;
@@ -21,12 +21,12 @@ final class OciLayout {
   /** The deepest nesting of indexes that is accepted. */
   private static final int DEPTH_MAX = 4;
 
-  private final Entries entries;
+  private final ArchiveEntries entries;
   private final JsonNode index;
 
-  OciLayout(Entries entries, Blob index) throws BadArchive {
+  OciLayout(ArchiveEntries entries, Blob index) throws BadArchive {
     this.entries = entries;
-    this.index = Entries.json(index, ArchiveWriter.INDEX);
+    this.index = ArchiveEntries.json(index, ArchiveWriter.INDEX);
   }
 
   boolean hasNames() {
@@ -40,7 +40,7 @@ final class OciLayout {
     for (var descriptor : index.path("manifests")) {
       var name = name(descriptor);
       if (name.isPresent()) {
-        byName.computeIfAbsent(ImageCheck.name(name.get()), _ -> new ArrayList<>()).add(descriptor);
+        byName.computeIfAbsent(ImageCheck.parseName(name.get()), _ -> new ArrayList<>()).add(descriptor);
         named.add(descriptor.path("digest").asText());
       }
       if (!isAttestation(descriptor)) {
@@ -60,10 +60,11 @@ final class OciLayout {
   private Map<String, Image> variants(ImageName name, List<JsonNode> descriptors, List<String> architectures)
       throws BadArchive {
     var variants = new LinkedHashMap<String, Image>();
-    var others = new TreeSet<String>();
+    var otherPlatforms = new TreeSet<String>();
     for (var architecture : architectures) {
       try {
-        choose(descriptors, "linux/" + architecture, others, 0).ifPresent(image -> variants.put(architecture, image));
+        choose(descriptors, "linux/" + architecture, otherPlatforms, 0)
+            .ifPresent(image -> variants.put(architecture, image));
       } catch (BadArchive incomplete) {
         // containerd can export the manifests of further platforms without their layers.
         if (variants.isEmpty()) {
@@ -72,8 +73,8 @@ final class OciLayout {
       }
     }
     if (variants.isEmpty()) {
-      throw others.isEmpty() ? BadArchive.damaged("the manifest of " + name.familiar() + " is missing")
-          : ImageCheck.otherPlatform(name, others);
+      throw otherPlatforms.isEmpty() ? BadArchive.damaged("the manifest of " + name.familiar() + " is missing")
+          : ImageCheck.otherPlatform(name, otherPlatforms);
     }
     return variants;
   }
@@ -81,7 +82,8 @@ final class OciLayout {
   /** The standard annotation often has only the tag, and containerd also names images by their digests. */
   private static Optional<String> name(JsonNode descriptor) {
     var annotations = descriptor.path("annotations");
-    var text = annotations.path(ArchiveWriter.FULL_NAME).asText(annotations.path(ArchiveWriter.REFERENCE).asText());
+    var text = annotations.path(ArchiveWriter.NAME_ANNOTATION)
+        .asText(annotations.path(ArchiveWriter.REF_ANNOTATION).asText());
     var name = text.replaceFirst("(^|@)sha256:.*", "");
     var tagged = name.lastIndexOf(':') > name.lastIndexOf('/');
     return tagged || (name.equals(text) && name.contains("/")) ? Optional.of(name) : Optional.empty();
@@ -93,7 +95,7 @@ final class OciLayout {
   }
 
   /** Finds the image for a platform. Skips missing manifests: an index also lists platforms that were not saved. */
-  private Optional<Image> choose(Iterable<JsonNode> descriptors, String wanted, Set<String> others, int depth)
+  private Optional<Image> choose(Iterable<JsonNode> descriptors, String wanted, Set<String> otherPlatforms, int depth)
       throws BadArchive {
     for (var descriptor : descriptors) {
       if (isAttestation(descriptor) || entries.find(path(descriptor)).isEmpty()) {
@@ -101,17 +103,17 @@ final class OciLayout {
       }
       var platform = ImageCheck.platform(descriptor.path("platform"));
       if (descriptor.has("platform") && !platform.equals(wanted)) {
-        others.add(platform);
+        otherPlatforms.add(platform);
         continue;
       }
       var manifest = blob(descriptor);
-      var document = Entries.json(manifest, "a manifest");
+      var document = ArchiveEntries.json(manifest, "a manifest");
       if (document.has("manifests") && depth == DEPTH_MAX) {
-        throw BadArchive.foreign("its indexes are nested too deeply");
+        throw BadArchive.notAnImage("its indexes are nested too deeply");
       }
       var image = document.has("manifests")
-          ? choose(document.path("manifests"), wanted, others, depth + 1)
-          : image(manifest, document, wanted, others);
+          ? choose(document.path("manifests"), wanted, otherPlatforms, depth + 1)
+          : image(manifest, document, wanted, otherPlatforms);
       if (image.isPresent()) {
         return image;
       }
@@ -119,18 +121,20 @@ final class OciLayout {
     return Optional.empty();
   }
 
-  private Optional<Image> image(Blob manifest, JsonNode document, String wanted, Set<String> others) throws BadArchive {
+  private Optional<Image> image(Blob manifest, JsonNode document, String wanted, Set<String> otherPlatforms)
+      throws BadArchive {
     var config = blob(document.path("config"));
-    var platform = ImageCheck.platform(ImageCheck.config(config));
+    var platform = ImageCheck.platform(ImageCheck.parseConfig(config));
     if (!platform.equals(wanted)) {
-      others.add(platform);
+      otherPlatforms.add(platform);
       return Optional.empty();
     }
     var layers = new ArrayList<Blob>();
     for (var layer : document.path("layers")) {
       layers.add(blob(layer));
     }
-    return Optional.of(new Image(manifest.as(document.path("mediaType").asText(Blob.MANIFEST)), config, layers));
+    return Optional.of(new Image(manifest.withMediaType(document.path("mediaType").asText(Blob.MANIFEST)), config,
+        layers));
   }
 
   private Blob blob(JsonNode descriptor) throws BadArchive {
@@ -139,13 +143,13 @@ final class OciLayout {
     if (!blob.digest().equals(digest) || blob.size() != descriptor.path("size").asLong()) {
       throw BadArchive.damaged(digest + " has the wrong checksum or size");
     }
-    return blob.as(descriptor.path("mediaType").asText());
+    return blob.withMediaType(descriptor.path("mediaType").asText());
   }
 
   private static String path(JsonNode descriptor) throws BadArchive {
     var digest = descriptor.path("digest").asText();
     if (!digest.matches("sha256:[0-9a-f]{64}")) {
-      throw BadArchive.foreign("\"" + shown(digest) + "\" is not a SHA-256 digest");
+      throw BadArchive.notAnImage("\"" + printable(digest) + "\" is not a SHA-256 digest");
     }
     return ArchiveWriter.BLOBS + digest.substring("sha256:".length());
   }

@@ -5,7 +5,7 @@ import dev.keelson.base.Product;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.Json;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import java.io.IOException;
 import java.util.List;
 
@@ -68,7 +68,7 @@ public final class ImageSettings {
     return this;
   }
 
-  public Image build(List<Layer> layers, Scratch scratch) throws IOException {
+  public Image build(List<Layer> layers, ScratchDirectory scratch) throws IOException {
     var config = Json.object().put("architecture", architecture).put("os", "linux");
     config.set("config", settings);
     var diffIds = config.putObject("rootfs").put("type", "layers").putArray("diff_ids");

@@ -25,7 +25,7 @@ public final class Licences {
    */
   public static boolean add(RootDirectory root, Collection<Path> files) throws IOException {
     var system = root.system();
-    var packages = Machine.program("dpkg-query").isPresent() ? owners(system, files) : List.<String>of();
+    var packages = HostPrograms.program("dpkg-query").isPresent() ? owners(system, files) : List.<String>of();
     if (packages.isEmpty()) {
       return false;
     }
@@ -34,26 +34,26 @@ public final class Licences {
     if (Files.isDirectory(system.file(TEXTS.toString()))) {
       root.copyInPlace(List.of(TEXTS));
     }
-    var query = new ArrayList<>(List.of("dpkg-query", database(system), "--show",
+    var query = new ArrayList<>(List.of("dpkg-query", adminDirFlag(system), "--show",
         "--showformat=${Package} ${Version}, built from ${source:Package} ${source:Version}\\n"));
     query.addAll(packages);
-    root.text("/usr/share/doc/packages.txt", RootDirectory.DATA, Machine.run(query).output());
+    root.text("/usr/share/doc/packages.txt", RootDirectory.FILE_MODE, HostPrograms.run(query).output());
     return true;
   }
 
-  private static String database(Target system) {
+  private static String adminDirFlag(Target system) {
     return "--admindir=" + system.file("/var/lib/dpkg");
   }
 
   private static List<String> owners(Target system, Collection<Path> files) throws IOException {
-    var query = new ArrayList<>(List.of("dpkg-query", database(system), "--search"));
+    var query = new ArrayList<>(List.of("dpkg-query", adminDirFlag(system), "--search"));
     for (var file : files) {
       // dpkg knows a file by the path in its package, with or without /usr.
       var path = system.pathOf(file.toRealPath());
       query.addAll(List.of(path, path.replaceFirst("^/usr/", "/")));
     }
     var packages = new TreeSet<String>();
-    OWNER.matcher(Machine.run(query).output()).results().forEach(line -> packages.add(line.group(1)));
+    OWNER.matcher(HostPrograms.run(query).output()).results().forEach(line -> packages.add(line.group(1)));
     return List.copyOf(packages);
   }
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.keelson.base.Sha256;
 import dev.keelson.images.oci.Blob;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import dev.keelson.images.oci.Tar;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
@@ -28,8 +28,8 @@ import java.util.zip.GZIPOutputStream;
  * and times. Not thread-safe.
  */
 public final class RootDirectory {
-  public static final int PROGRAM = 0755;
-  public static final int DATA = 0644;
+  public static final int EXECUTABLE_MODE = 0755;
+  public static final int FILE_MODE = 0644;
   public static final int WRITABLE_BY_ALL = 01777;
 
   private static final List<String> LINKED_TO_USR = List.of("bin", "sbin", "lib", "lib64");
@@ -68,7 +68,7 @@ public final class RootDirectory {
   }
 
   public RootDirectory directory(String path) {
-    return directory(path, PROGRAM);
+    return directory(path, EXECUTABLE_MODE);
   }
 
   public RootDirectory directory(String path, int mode) {
@@ -91,7 +91,8 @@ public final class RootDirectory {
   public RootDirectory copy(String path, Path source) throws IOException {
     try (var files = Files.walk(source, FileVisitOption.FOLLOW_LINKS)) {
       for (var file : files.filter(Files::isRegularFile).toList()) {
-        var mode = Files.getPosixFilePermissions(file).contains(PosixFilePermission.OWNER_EXECUTE) ? PROGRAM : DATA;
+        var mode = Files.getPosixFilePermissions(file).contains(PosixFilePermission.OWNER_EXECUTE) ? EXECUTABLE_MODE
+            : FILE_MODE;
         add(Path.of(path).resolve(source.relativize(file)).toString(), (tar, name) -> tar.file(name, mode, file));
         sources.add(file);
       }
@@ -107,7 +108,8 @@ public final class RootDirectory {
   /** Copies a program, without its libraries, that may listen on ports below 1024 whichever user runs it. */
   public RootDirectory programForLowPorts(String path, Path source) {
     sources.add(source);
-    return add(path, (tar, name) -> tar.file(name, PROGRAM, source, Map.of("security.capability", NET_BIND_SERVICE)));
+    return add(path,
+        (tar, name) -> tar.file(name, EXECUTABLE_MODE, source, Map.of("security.capability", NET_BIND_SERVICE)));
   }
 
   /** Copies files of the system to the paths that they have there. */
@@ -143,13 +145,13 @@ public final class RootDirectory {
       name = "usr/" + name;
     }
     for (var slash = name.indexOf('/'); slash >= 0; slash = name.indexOf('/', slash + 1)) {
-      entries.putIfAbsent(name.substring(0, slash), (tar, parent) -> tar.directory(parent, PROGRAM));
+      entries.putIfAbsent(name.substring(0, slash), (tar, parent) -> tar.directory(parent, EXECUTABLE_MODE));
     }
     entries.put(name, entry);
     return this;
   }
 
-  public Layer toLayer(Scratch scratch) throws IOException {
+  public Layer toLayer(ScratchDirectory scratch) throws IOException {
     var uncompressed = Sha256.newDigest();
     var blob = scratch.write(Blob.GZIP_LAYER, out -> {
       var gzip = new GZIPOutputStream(out, BUFFER_BYTES) {

@@ -33,26 +33,26 @@ public record Target(String architecture, Path root, String compiler, List<Strin
   }
 
   public Optional<Path> program(String name) {
-    return emulator.isEmpty() ? Machine.program(name) : Optional.of(file("/usr/bin/" + name));
+    return emulator.isEmpty() ? HostPrograms.program(name) : Optional.of(file("/usr/bin/" + name));
   }
 
-  Machine.Outcome run(String... command) throws IOException {
+  HostPrograms.Outcome run(String... command) throws IOException {
     var words = new ArrayList<>(emulator);
     words.addAll(List.of(command));
-    return Machine.run(words);
+    return HostPrograms.run(words);
   }
 
-  /** Like {@link Machine#libraries}, but returns paths inside the target. */
+  /** Like {@link HostPrograms#libraries}, but returns paths inside the target. */
   public SortedSet<Path> libraries(Collection<Path> files) throws IOException {
     if (emulator.isEmpty()) {
-      return Machine.libraries(files);
+      return HostPrograms.libraries(files);
     }
     var loader = "/lib/ld-linux-aarch64.so.1";
     var libraries = new TreeSet<>(List.of(Path.of(loader)));
     for (var binary : files) {
       // Like ldd, skip a static program, which the loader would execute instead of listing its libraries.
       if (run(file(loader).toString(), "--verify", binary.toString()).status() != 1) {
-        libraries.addAll(Machine.librariesIn(
+        libraries.addAll(HostPrograms.librariesIn(
             run("-E", "LD_TRACE_LOADED_OBJECTS=1", file(loader).toString(), binary.toString()).output()));
       }
     }

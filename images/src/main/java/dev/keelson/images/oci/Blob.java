@@ -20,7 +20,7 @@ public record Blob(String mediaType, String sha256, long size, Path file) {
     return "sha256:" + sha256;
   }
 
-  public Blob as(String otherMediaType) {
+  public Blob withMediaType(String otherMediaType) {
     return new Blob(otherMediaType, sha256, size, file);
   }
 

@@ -11,7 +11,7 @@ public record Image(Blob manifest, Blob config, List<Blob> layers) {
   }
 
   /** Writes the manifest for a configuration and its layers. */
-  public static Image of(Blob config, List<Blob> layers, Scratch scratch) throws IOException {
+  public static Image of(Blob config, List<Blob> layers, ScratchDirectory scratch) throws IOException {
     var manifest = Json.object().put("schemaVersion", 2).put("mediaType", Blob.MANIFEST);
     manifest.set("config", config.descriptor());
     manifest.putArray("layers").addAll(layers.stream().map(Blob::descriptor).toList());

@@ -47,7 +47,7 @@ public final class Tar implements AutoCloseable {
     put(entry, mode, Files.size(source), to -> Files.copy(source, to));
   }
 
-  private void put(TarArchiveEntry entry, int mode, long size, Scratch.Content content) throws IOException {
+  private void put(TarArchiveEntry entry, int mode, long size, ScratchDirectory.Content content) throws IOException {
     entry.setMode(mode);
     entry.setSize(size);
     entry.setModTime(0);

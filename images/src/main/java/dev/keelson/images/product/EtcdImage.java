@@ -10,7 +10,7 @@ import dev.keelson.images.build.Licences;
 import dev.keelson.images.build.RootDirectory;
 import dev.keelson.images.build.Target;
 import dev.keelson.images.oci.Image;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
@@ -40,10 +40,10 @@ final class EtcdImage {
   private final Target target;
   private final Path tree;
   private final Path javaHome;
-  private final Scratch scratch;
+  private final ScratchDirectory scratch;
 
   /** {@code javaHome} is the runtime inside the installed {@code tree}, or a JDK. */
-  EtcdImage(Target target, Path tree, Path javaHome, Scratch scratch) throws IOException {
+  EtcdImage(Target target, Path tree, Path javaHome, ScratchDirectory scratch) throws IOException {
     if (!Files.isExecutable(javaHome.resolve("bin/java"))) {
       throw new UserError(javaHome + " has no bin/java: build the etcd image from the tree of a package");
     }
@@ -73,7 +73,7 @@ final class EtcdImage {
     var store = store();
     var binaries = Stream.concat(runtime.sources().stream(), store.sources().stream())
         .filter(file -> file.toString().endsWith(".so") || Files.isExecutable(file)).toList();
-    return List.of(system(binaries, isDistributed), runtime.toLayer(scratch), store.toLayer(scratch));
+    return List.of(baseLayer(binaries, isDistributed), runtime.toLayer(scratch), store.toLayer(scratch));
   }
 
   private RootDirectory runtime() throws IOException {
@@ -94,16 +94,16 @@ final class EtcdImage {
   }
 
   /** Builds the base layer: a shell for the launchers, and the libraries that the binaries load. */
-  private Layer system(List<Path> binaries, boolean isDistributed) throws IOException {
+  private Layer baseLayer(List<Path> binaries, boolean isDistributed) throws IOException {
     var busybox = target.program("busybox").orElseThrow(
         () -> new UserError("the etcd image needs a shell: install the package busybox-static"));
     var libraries = target.libraries(binaries).stream()
         .filter(library -> !library.startsWith(tree) && !library.startsWith(javaHome)).toList();
     var root = RootDirectory.debian(target).busybox(busybox).copyInPlace(libraries)
         .directory("/var/etcd", RootDirectory.WRITABLE_BY_ALL).directory("/var/lib/etcd", RootDirectory.WRITABLE_BY_ALL)
-        .text("/etc/nsswitch.conf", RootDirectory.DATA, "passwd: files\ngroup: files\nhosts: files dns\n")
-        .text("/etc/passwd", RootDirectory.DATA, "root:x:0:0::/root:/bin/sh\nnobody:x:65534:65534::/:/bin/false\n")
-        .text("/etc/group", RootDirectory.DATA, "root:x:0:\nnogroup:x:65534:\n");
+        .text("/etc/nsswitch.conf", RootDirectory.FILE_MODE, "passwd: files\ngroup: files\nhosts: files dns\n")
+        .text("/etc/passwd", RootDirectory.FILE_MODE, "root:x:0:0::/root:/bin/sh\nnobody:x:65534:65534::/:/bin/false\n")
+        .text("/etc/group", RootDirectory.FILE_MODE, "root:x:0:\nnogroup:x:65534:\n");
     // The launchers select this locale. Without it, Java refuses paths that are not ASCII.
     root.copyInPlace(Stream.of("/usr/lib/locale/C.utf8", "/usr/lib/locale/C.UTF-8")
         .filter(locale -> Files.isDirectory(target.file(locale))).map(Path::of).toList());
@@ -121,7 +121,7 @@ final class EtcdImage {
       root.link("/usr/local/bin/" + program, HOME + "/bin/" + program);
     }
     try (var wrapper = requireNonNull(EtcdImage.class.getResourceAsStream("etcd"))) {
-      root.text("/usr/local/bin/etcd", RootDirectory.PROGRAM, new String(wrapper.readAllBytes(), UTF_8));
+      root.text("/usr/local/bin/etcd", RootDirectory.EXECUTABLE_MODE, new String(wrapper.readAllBytes(), UTF_8));
     }
     for (var file : list(tree.resolve("lib"))) {
       var name = file.getFileName().toString();

@@ -4,7 +4,7 @@ import dev.keelson.base.UserError;
 import dev.keelson.images.archive.ArchiveWriter;
 import dev.keelson.images.build.Target;
 import dev.keelson.images.oci.ImageName;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -31,7 +31,7 @@ public final class ProductImages {
   }
 
   static void writePause(Target target, Path source, Path archive) throws IOException {
-    try (var scratch = Scratch.temporary()) {
+    try (var scratch = ScratchDirectory.temporary()) {
       ArchiveWriter.write(Map.of(PauseImage.NAME, PauseImage.build(target, source, scratch)), archive);
     }
   }
@@ -39,7 +39,7 @@ public final class ProductImages {
   static void writeEtcd(Target target, Path tree, String version, Path archive) throws IOException {
     // Debian's versions may contain ~ and +, which tags may not.
     var name = new ImageName("keelson.dev", "etcd", version.replaceAll("[^\\w.-]", "-"));
-    try (var scratch = Scratch.temporary()) {
+    try (var scratch = ScratchDirectory.temporary()) {
       var image = new EtcdImage(target, tree, tree.resolve("runtime"), scratch).build(version);
       ArchiveWriter.write(Map.of(name, image), archive);
     }

@@ -3,12 +3,12 @@ package dev.keelson.images.product;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.images.build.Machine;
+import dev.keelson.images.build.HostPrograms;
 import dev.keelson.images.build.RootDirectory;
 import dev.keelson.images.build.Target;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,16 +21,16 @@ public final class TutorialEtcdImage {
   private TutorialEtcdImage() {}
 
   /** Builds the image from an installed Keelson or a built checkout, and the Java that runs it. */
-  public static Image build(Path tree, Path javaHome, Scratch scratch) throws IOException {
+  public static Image build(Path tree, Path javaHome, ScratchDirectory scratch) throws IOException {
     var tools = RootDirectory.debian();
     for (var name : List.of("curl", "jq")) {
-      var program = Machine.program(name);
+      var program = HostPrograms.program(name);
       if (program.isPresent()) { // otherwise apk says that it is missing
         tools.program("/usr/bin/" + name, program.get());
       }
     }
     try (var apk = requireNonNull(TutorialEtcdImage.class.getResourceAsStream("apk"))) {
-      tools.text("/sbin/apk", RootDirectory.PROGRAM, new String(apk.readAllBytes(), UTF_8));
+      tools.text("/sbin/apk", RootDirectory.EXECUTABLE_MODE, new String(apk.readAllBytes(), UTF_8));
     }
     var layers = new ArrayList<>(new EtcdImage(Target.HOST, tree, javaHome, scratch).layers(false));
     layers.add(tools.toLayer(scratch));

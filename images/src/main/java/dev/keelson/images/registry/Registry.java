@@ -42,7 +42,7 @@ public final class Registry implements AutoCloseable {
   private static final Pattern UPSTREAM = Pattern.compile("(?:^|&)ns=([^&]+)");
 
   private final HttpServer server;
-  private final Semaphore room = new Semaphore(REQUESTS_MAX);
+  private final Semaphore permits = new Semaphore(REQUESTS_MAX);
   private final RegistryStorage loaded;
   private final RegistryStorage samples;
   private final Predicate<String> isReachable;
@@ -86,14 +86,14 @@ public final class Registry implements AutoCloseable {
   }
 
   private void startRequest(Runnable request) {
-    if (!room.tryAcquire()) {
+    if (!permits.tryAcquire()) {
       throw new RejectedExecutionException("too many requests");
     }
     Threads.startPlatform("registry", () -> {
       try {
         request.run();
       } finally {
-        room.release();
+        permits.release();
       }
     });
   }
@@ -134,7 +134,7 @@ public final class Registry implements AutoCloseable {
 
   private boolean needsSample(ImageName name) {
     var host = REAL_HOSTS.get(name.registry());
-    return host != null && (Originals.isUnusable(name, Product.architecture()) || isDown(host));
+    return host != null && (UpstreamImages.isUnusable(name, Product.architecture()) || isDown(host));
   }
 
   private boolean isDown(String host) {
@@ -150,7 +150,7 @@ public final class Registry implements AutoCloseable {
     }
     var blob = found.get();
     exchange.getResponseHeaders().set("Docker-Content-Digest", blob.digest());
-    if (begin(exchange, 200, blob.mediaType(), blob.size())) {
+    if (sendHeaders(exchange, 200, blob.mediaType(), blob.size())) {
       Files.copy(blob.file(), exchange.getResponseBody());
     }
   }
@@ -161,13 +161,13 @@ public final class Registry implements AutoCloseable {
 
   private static void respond(HttpExchange exchange, int status, String json) throws IOException {
     var body = json.getBytes(UTF_8);
-    if (begin(exchange, status, "application/json", body.length)) {
+    if (sendHeaders(exchange, status, "application/json", body.length)) {
       exchange.getResponseBody().write(body);
     }
   }
 
   /** Sends the headers, and returns whether a body must follow. */
-  private static boolean begin(HttpExchange exchange, int status, String type, long length) throws IOException {
+  private static boolean sendHeaders(HttpExchange exchange, int status, String type, long length) throws IOException {
     var hasBody = length > 0 && !exchange.getRequestMethod().equals("HEAD");
     exchange.getResponseHeaders().set("Content-Type", type);
     exchange.getResponseHeaders().set("Content-Length", Long.toString(length));

@@ -8,7 +8,7 @@ import dev.keelson.base.file.AtomicFile;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.Json;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -32,31 +32,32 @@ public record RegistryStorage(Path directory) {
 
   /** Work that changes the storage. Blobs of the scratch directory enter the storage without being copied. */
   public interface Change {
-    void apply(Scratch scratch) throws IOException;
+    void apply(ScratchDirectory scratch) throws IOException;
   }
 
   /** Applies a change under a file lock that excludes other processes. */
   public void change(Change change) throws IOException {
     try (var lock = FileChannel.open(Files.createDirectories(directory).resolve("lock"), CREATE, WRITE)) {
       lock.lock();
-      try (var scratch = Scratch.at(directory.resolve("scratch"))) {
+      try (var scratch = ScratchDirectory.at(directory.resolve("scratch"))) {
         change.apply(scratch);
       }
     }
   }
 
   public void put(String repository, String tag, Image image) throws IOException {
-    var place = repositories().resolve(repository);
+    var linkDir = repositories().resolve(repository);
     for (var blob : image.blobs()) {
       var file = blobFile(blob.sha256());
       if (!Files.exists(file)) {
         addBlob(file, blob.file());
       }
       var kind = blob.equals(image.manifest()) ? "_manifests/revisions" : "_layers";
-      link(place.resolve(kind + "/sha256/" + blob.sha256()), blob);
+      writeLink(linkDir.resolve(kind + "/sha256/" + blob.sha256()), blob);
     }
-    link(place.resolve("_manifests/tags/" + tag + "/index/sha256/" + image.manifest().sha256()), image.manifest());
-    link(place.resolve("_manifests/tags/" + tag + "/current"), image.manifest());
+    writeLink(linkDir.resolve("_manifests/tags/" + tag + "/index/sha256/" + image.manifest().sha256()),
+        image.manifest());
+    writeLink(linkDir.resolve("_manifests/tags/" + tag + "/current"), image.manifest());
   }
 
   /** Adds a blob as a hard link if possible, otherwise as a copy. */
@@ -75,11 +76,11 @@ public record RegistryStorage(Path directory) {
     }
   }
 
-  private static void link(Path place, Blob blob) throws IOException {
-    var file = place.resolve("link");
+  private static void writeLink(Path linkDir, Blob blob) throws IOException {
+    var file = linkDir.resolve("link");
     if (!Files.exists(file) || !Files.readString(file).equals(blob.digest())) {
-      Files.createDirectories(place);
-      AtomicFile.at(file).withHiddenDraft().write(blob.digest());
+      Files.createDirectories(linkDir);
+      AtomicFile.at(file).withHiddenTempName().write(blob.digest());
     }
   }
 
@@ -102,8 +103,8 @@ public record RegistryStorage(Path directory) {
     }
     try {
       var document = Json.read(blob.get().file());
-      var usual = document.has("manifests") ? Blob.INDEX : Blob.MANIFEST;
-      return Optional.of(blob.get().as(document.path("mediaType").asText(usual)));
+      var defaultType = document.has("manifests") ? Blob.INDEX : Blob.MANIFEST;
+      return Optional.of(blob.get().withMediaType(document.path("mediaType").asText(defaultType)));
     } catch (IOException notAManifest) {
       return Optional.empty();
     }
@@ -118,15 +119,15 @@ public record RegistryStorage(Path directory) {
     }
     var layers = new ArrayList<Blob>();
     for (var layer : document.path("layers")) {
-      layers.add(described(layer));
+      layers.add(blobOf(layer));
     }
-    return Optional.of(new Image(manifest.get(), described(document.path("config")), layers));
+    return Optional.of(new Image(manifest.get(), blobOf(document.path("config")), layers));
   }
 
-  private Blob described(JsonNode descriptor) throws IOException {
+  private Blob blobOf(JsonNode descriptor) throws IOException {
     var digest = descriptor.path("digest").asText();
     return blob(digest).orElseThrow(() -> new IOException(directory + " lacks the blob " + digest
-        + ": load or push its image again")).as(descriptor.path("mediaType").asText());
+        + ": load or push its image again")).withMediaType(descriptor.path("mediaType").asText());
   }
 
   public Optional<Blob> blob(String digest) throws IOException {
@@ -141,9 +142,9 @@ public record RegistryStorage(Path directory) {
   /** Removes a tag, and the blobs that only it has used. */
   public void remove(String repository, String tag) throws IOException {
     var manifest = manifest(repository, tag);
-    var place = repositories().resolve(repository + "/_manifests/tags/" + tag);
-    if (Files.isDirectory(place)) {
-      try (var files = Files.walk(place)) {
+    var linkDir = repositories().resolve(repository + "/_manifests/tags/" + tag);
+    if (Files.isDirectory(linkDir)) {
+      try (var files = Files.walk(linkDir)) {
         for (var file : files.toList().reversed()) {
           Files.delete(file);
         }
@@ -156,7 +157,7 @@ public record RegistryStorage(Path directory) {
   public void prune(Collection<Blob> replacedManifests) throws IOException {
     var unused = new HashSet<String>();
     for (var manifest : replacedManifests) {
-      collect(manifest.digest(), unused);
+      collectDigests(manifest.digest(), unused);
     }
     if (unused.isEmpty()) {
       return;
@@ -165,7 +166,7 @@ public record RegistryStorage(Path directory) {
     var used = new HashSet<String>();
     for (var link : links) {
       if (link.endsWith("current/link")) {
-        collect(Files.readString(link), used);
+        collectDigests(Files.readString(link), used);
       }
     }
     unused.removeAll(used);
@@ -182,7 +183,7 @@ public record RegistryStorage(Path directory) {
     }
   }
 
-  private void collect(String manifestDigest, Set<String> digests) throws IOException {
+  private void collectDigests(String manifestDigest, Set<String> digests) throws IOException {
     var manifest = blob(manifestDigest);
     if (manifest.isEmpty() || !digests.add(manifestDigest)) {
       return;
@@ -191,7 +192,7 @@ public record RegistryStorage(Path directory) {
     digests.add(document.path("config").path("digest").asText());
     document.path("layers").forEach(layer -> digests.add(layer.path("digest").asText()));
     for (var child : document.path("manifests")) {
-      collect(child.path("digest").asText(), digests);
+      collectDigests(child.path("digest").asText(), digests);
     }
   }
 

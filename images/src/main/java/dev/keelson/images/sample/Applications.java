@@ -1,15 +1,15 @@
 package dev.keelson.images.sample;
 
-import static dev.keelson.images.build.RootDirectory.DATA;
-import static dev.keelson.images.build.RootDirectory.PROGRAM;
+import static dev.keelson.images.build.RootDirectory.EXECUTABLE_MODE;
+import static dev.keelson.images.build.RootDirectory.FILE_MODE;
 import static dev.keelson.images.sample.Catalogue.resource;
 import static dev.keelson.images.sample.Catalogue.tags;
 
+import dev.keelson.images.build.HostPrograms;
 import dev.keelson.images.build.ImageSettings;
-import dev.keelson.images.build.Machine;
 import dev.keelson.images.build.RootDirectory;
 import dev.keelson.images.oci.ImageName;
-import dev.keelson.images.sample.Catalogue.Part;
+import dev.keelson.images.sample.Catalogue.LayerSpec;
 import dev.keelson.images.sample.Catalogue.Sample;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,23 +66,23 @@ final class Applications {
 
   private static final Script EXPORTER = new Script("shop", "rabbitmq-exporter", "", 9090);
 
-  private final Part busybox;
-  private final Part redis;
-  private final Part perl;
-  private final Part perlForLowPorts;
-  private final Part storeScript = new Part(List.of(),
-      () -> new RootDirectory().text("/usr/local/bin/store", PROGRAM, resource("shop/store.sh")));
+  private final LayerSpec busybox;
+  private final LayerSpec redis;
+  private final LayerSpec perl;
+  private final LayerSpec perlForLowPorts;
+  private final LayerSpec storeScript = new LayerSpec(List.of(),
+      () -> new RootDirectory().text("/usr/local/bin/store", EXECUTABLE_MODE, resource("shop/store.sh")));
 
-  Applications(Part busybox, Part redis, Supplier<Path> perlProgram) {
+  Applications(LayerSpec busybox, LayerSpec redis, Supplier<Path> perlProgram) {
     this.busybox = busybox;
     this.redis = redis;
-    perl = new Part(List.of("perl"), () -> interpreter(perlProgram.get()));
-    perlForLowPorts = new Part(List.of("perl"),
+    perl = new LayerSpec(List.of("perl"), () -> interpreter(perlProgram.get()));
+    perlForLowPorts = new LayerSpec(List.of("perl"),
         () -> new RootDirectory().programForLowPorts("/usr/bin/perl", perlProgram.get()));
   }
 
   /** The resources that define these images. */
-  static Stream<String> definition() {
+  static Stream<String> definingResources() {
     var scripts = Stream.of(COINS, SHOP, List.of(EXPORTER)).flatMap(List::stream).flatMap(Script::resources);
     return Stream.of(Stream.of("Applications.class", "stress.pl", "shop/store.sh"), LIBRARY.stream(), scripts)
         .flatMap(resources -> resources);
@@ -95,7 +95,8 @@ final class Applications {
     var privileged = List.of(busybox, perl, perlForLowPorts);
     var coins = COINS.stream().map(script -> sample("dockercoins", script, plain));
     var shop = SHOP.stream().map(script -> sample("weaveworksdemos", script, script.port() == 80 ? privileged : plain));
-    var stress = new Part(List.of(), () -> new RootDirectory().text("/stress", PROGRAM, resource("stress.pl")));
+    var stress = new LayerSpec(List.of(), () -> new RootDirectory()
+        .text("/stress", EXECUTABLE_MODE, resource("stress.pl")));
     var others = Stream.of(
         sample("kbudde", EXPORTER, plain),
         store(tags("weaveworksdemos/catalogue-db", "0.3.0"), "MySQL", 3306),
@@ -106,14 +107,14 @@ final class Applications {
     return Stream.of(coins, shop, others).flatMap(samples -> samples).toList();
   }
 
-  private static Sample sample(String owner, Script script, List<Part> base) {
+  private static Sample sample(String owner, Script script, List<LayerSpec> base) {
     var program = "/usr/local/bin/" + script.name();
-    var own = new Part(List.of(), () -> {
+    var own = new LayerSpec(List.of(), () -> {
       // The shop's manifest starts the catalogue as /app.
       var root = new RootDirectory().link("/app", program)
-          .text(program, PROGRAM, resource(script.directory() + "/" + script.name() + ".pl"));
+          .text(program, EXECUTABLE_MODE, resource(script.directory() + "/" + script.name() + ".pl"));
       for (var file : script.files()) {
-        root.text("/usr/share/app/" + file, DATA, resource(script.directory() + "/" + file));
+        root.text("/usr/share/app/" + file, FILE_MODE, resource(script.directory() + "/" + file));
       }
       return root;
     });
@@ -131,11 +132,11 @@ final class Applications {
 
   private static RootDirectory interpreter(Path perl) throws IOException {
     // -T makes Perl ignore PERL5LIB, whose directories it would not search in a container.
-    var modules = Machine.run(List.of(perl.toString(), "-T", "-e", LIST_MODULES)).output().lines()
+    var modules = HostPrograms.run(List.of(perl.toString(), "-T", "-e", LIST_MODULES)).output().lines()
         .filter(line -> line.startsWith("/")).map(Path::of).toList();
     var root = RootDirectory.debian().program("/usr/bin/perl", perl).copyInPlace(modules);
     for (var module : LIBRARY) {
-      root.text("/usr/share/stand-in/" + module, DATA, resource(module));
+      root.text("/usr/share/stand-in/" + module, FILE_MODE, resource(module));
     }
     return root;
   }

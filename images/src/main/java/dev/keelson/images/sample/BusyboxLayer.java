@@ -1,10 +1,10 @@
 package dev.keelson.images.sample;
 
-import static dev.keelson.images.build.RootDirectory.DATA;
-import static dev.keelson.images.build.RootDirectory.PROGRAM;
+import static dev.keelson.images.build.RootDirectory.EXECUTABLE_MODE;
+import static dev.keelson.images.build.RootDirectory.FILE_MODE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.keelson.images.build.Machine;
+import dev.keelson.images.build.HostPrograms;
 import dev.keelson.images.build.RootDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,15 +22,15 @@ final class BusyboxLayer {
 
   static RootDirectory collect(Path busybox) throws IOException {
     var root = RootDirectory.debian().busybox(busybox)
-        .text("/etc/passwd", DATA, """
+        .text("/etc/passwd", FILE_MODE, """
             root:x:0:0:root:/root:/bin/sh
             www-data:x:33:33::/var/www:/bin/false
             nobody:x:65534:65534::/:/bin/false
             """)
-        .text("/etc/group", DATA, "root:x:0:\nwww-data:x:33:\nnogroup:x:65534:\n");
-    if (!Machine.run(List.of(busybox.toString(), "wget", "--help")).output().contains("-T SEC")) {
+        .text("/etc/group", FILE_MODE, "root:x:0:\nwww-data:x:33:\nnogroup:x:65534:\n");
+    if (!HostPrograms.run(List.of(busybox.toString(), "wget", "--help")).output().contains("-T SEC")) {
       hideBuiltInWget(root, busybox);
-      root.text("/bin/wget", PROGRAM, Catalogue.resource("wget"));
+      root.text("/bin/wget", EXECUTABLE_MODE, Catalogue.resource("wget"));
     }
     return root;
   }
@@ -45,8 +45,8 @@ final class BusyboxLayer {
     var program = Files.readString(busybox, ISO_8859_1);
     if (program.contains(WGET_ENTRY)) {
       var renamed = program.replace(WGET_ENTRY, "\0wge_\0which\0").replace(BUSYBOX_ENTRY, "\0busybo_\0bzcat\0");
-      root.bytes(WITHOUT_WGET, PROGRAM, renamed.getBytes(ISO_8859_1));
-      Machine.run(List.of(busybox.toString(), "--list")).output().lines().filter(name -> !name.equals("busybox"))
+      root.bytes(WITHOUT_WGET, EXECUTABLE_MODE, renamed.getBytes(ISO_8859_1));
+      HostPrograms.run(List.of(busybox.toString(), "--list")).output().lines().filter(name -> !name.equals("busybox"))
           .forEach(name -> root.link("/bin/" + name, "../libexec/busybox"));
     }
   }

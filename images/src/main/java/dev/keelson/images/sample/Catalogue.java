@@ -1,7 +1,7 @@
 package dev.keelson.images.sample;
 
-import static dev.keelson.images.build.RootDirectory.DATA;
-import static dev.keelson.images.build.RootDirectory.PROGRAM;
+import static dev.keelson.images.build.RootDirectory.EXECUTABLE_MODE;
+import static dev.keelson.images.build.RootDirectory.FILE_MODE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -23,17 +23,17 @@ final class Catalogue {
       "curl", "curl", "perl", "perl-base", "docker-registry", "docker-registry");
 
   /** The resources that define the images. */
-  static final List<String> DEFINITION = Stream.concat(Applications.definition(),
+  static final List<String> DEFINING_RESOURCES = Stream.concat(Applications.definingResources(),
       Stream.of("Catalogue.class", "BusyboxLayer.class", "wget", "nginx.conf", "serve-redis")).toList();
 
-  interface Files {
+  interface LayerContent {
     RootDirectory collect() throws IOException;
   }
 
   /** A layer, and the programs that it needs. */
-  record Part(List<String> programs, Files files) {}
+  record LayerSpec(List<String> programs, LayerContent files) {}
 
-  record Sample(List<ImageName> names, List<Part> parts, ImageSettings settings) {}
+  record Sample(List<ImageName> names, List<LayerSpec> parts, ImageSettings settings) {}
 
   private final Map<String, Path> programs;
   private final boolean hasIpv6;
@@ -44,13 +44,13 @@ final class Catalogue {
   }
 
   List<Sample> samples() {
-    var pause = new Part(List.of("catatonit"), () -> RootDirectory.debian().copy("/pause", path("catatonit")));
-    var busybox = new Part(List.of("busybox"), () -> BusyboxLayer.collect(path("busybox")));
-    var nginx = new Part(List.of("nginx", "bash"), this::nginx);
-    var redis = new Part(List.of("redis-server", "redis-cli"), () -> withPrograms("redis-server", "redis-cli")
-        .directory("/data").text("/usr/bin/serve-redis", PROGRAM, resource("serve-redis")));
-    var curl = new Part(List.of("curl"), () -> withPrograms("curl"));
-    var registry = new Part(List.of("docker-registry"), this::registry);
+    var pause = new LayerSpec(List.of("catatonit"), () -> RootDirectory.debian().copy("/pause", path("catatonit")));
+    var busybox = new LayerSpec(List.of("busybox"), () -> BusyboxLayer.collect(path("busybox")));
+    var nginx = new LayerSpec(List.of("nginx", "bash"), this::nginx);
+    var redis = new LayerSpec(List.of("redis-server", "redis-cli"), () -> withPrograms("redis-server", "redis-cli")
+        .directory("/data").text("/usr/bin/serve-redis", EXECUTABLE_MODE, resource("serve-redis")));
+    var curl = new LayerSpec(List.of("curl"), () -> withPrograms("curl"));
+    var registry = new LayerSpec(List.of("docker-registry"), this::registry);
     var web = List.of(busybox, nginx);
     var samples = new ArrayList<>(List.of(
         new Sample(tags("registry.k8s.io/pause", "3.1 3.2 3.4.1 3.5 3.6 3.7 3.8 3.9 3.10 3.10.1"), List.of(pause),
@@ -59,9 +59,10 @@ final class Catalogue {
             new ImageSettings().cmd("sh")),
         new Sample(tags("alpine", "3 3.18 3.19 3.20"), List.of(busybox), new ImageSettings().cmd("sh")),
         new Sample(tags("nginx", "1 1.7.9 1.9.1 1.14 1.14.2 1.15 1.15.3-alpine 1.16 1.16.0 1.16.1 1.17 1.19 1.21"
-            + " 1.25 1.27 1.30.6 alpine stable"), web, serving(80)),
-        page(tags("johscheuer/go-webserver", ""), web, 8000, "text/plain", "Hello from $hostname ($server_addr)"),
-        page(List.of(ImageName.of("elasticsearch:2")), web, 9200, "application/json",
+            + " 1.25 1.27 1.30.6 alpine stable"), web, nginxSettings(80)),
+        fixedResponse(tags("johscheuer/go-webserver", ""), web, 8000, "text/plain",
+            "Hello from $hostname ($server_addr)"),
+        fixedResponse(List.of(ImageName.of("elasticsearch:2")), web, 9200, "application/json",
             "{\"name\": \"$hostname\", \"tagline\": \"You Know, for Search\"}"),
         new Sample(tags("redis", "5 6 7 alpine"), List.of(busybox, redis),
             new ImageSettings().entrypoint("serve-redis").cmd("redis-server").workdir("/data").expose(6379)),
@@ -72,10 +73,12 @@ final class Catalogue {
       var names = Stream.of("jocatalin", "gcr.io/google-samples")
           .map(owner -> ImageName.of(owner + "/kubernetes-bootcamp:v" + version)).toList();
       samples.add(
-          page(names, web, 8080, "text/plain", "Hello Kubernetes bootcamp! | Running on: $hostname | v=" + version));
+          fixedResponse(names, web, 8080, "text/plain", "Hello Kubernetes bootcamp! | Running on: $hostname | v="
+              + version));
     }
     for (var name : List.of("atseashop/api:v1.3", "atseashop/webfront:v1.3", "atseashop/webfront:v1.4")) {
-      samples.add(page(List.of(ImageName.of(name)), web, 80, "text/plain", "Stand-in for " + name + " on $hostname"));
+      samples.add(fixedResponse(List.of(ImageName.of(name)), web, 80, "text/plain",
+          "Stand-in for " + name + " on $hostname"));
     }
     samples.addAll(new Applications(busybox, redis, () -> path("perl")).samples());
     return samples;
@@ -84,7 +87,7 @@ final class Catalogue {
   private RootDirectory registry() throws IOException {
     return RootDirectory.debian().program("/bin/registry", path("docker-registry")).directory("/var/lib/registry")
         .link("/etc/distribution/config.yml", "/etc/docker/registry/config.yml") // the paths of versions 3 and 2
-        .text("/etc/docker/registry/config.yml", DATA, """
+        .text("/etc/docker/registry/config.yml", FILE_MODE, """
             version: 0.1
             storage: {filesystem: {rootdirectory: /var/lib/registry}}
             http: {addr: ':5000'}
@@ -97,21 +100,22 @@ final class Catalogue {
     if (types.toFile().isFile()) {
       root.copyInPlace(List.of(types));
     } else {
-      root.text(types.toString(), DATA, "types {\n  text/html html;\n}\n");
+      root.text(types.toString(), FILE_MODE, "types {\n  text/html html;\n}\n");
     }
     return root.directory("/var/lib/nginx")
         .link("/var/log/nginx/access.log", "/dev/stdout").link("/var/log/nginx/error.log", "/dev/stderr")
-        .text("/etc/nginx/nginx.conf", DATA, resource("nginx.conf"))
-        .text("/etc/nginx/conf.d/default.conf", DATA, server(80, "root /usr/share/nginx/html;", "index index.html;"))
-        .text("/usr/share/nginx/html/index.html", DATA, "<!DOCTYPE html><title>Welcome to nginx!</title>"
+        .text("/etc/nginx/nginx.conf", FILE_MODE, resource("nginx.conf"))
+        .text("/etc/nginx/conf.d/default.conf", FILE_MODE,
+            server(80, "root /usr/share/nginx/html;", "index index.html;"))
+        .text("/usr/share/nginx/html/index.html", FILE_MODE, "<!DOCTYPE html><title>Welcome to nginx!</title>"
             + "<h1>Welcome to nginx!</h1><p>This page comes from a pod.</p>\n");
   }
 
   /** An nginx that answers every request with one line, in which $hostname is the name of the pod. */
-  private Sample page(List<ImageName> names, List<Part> web, int port, String type, String line) {
-    var page = new Part(List.of(), () -> RootDirectory.debian().text("/etc/nginx/conf.d/default.conf", DATA,
+  private Sample fixedResponse(List<ImageName> names, List<LayerSpec> web, int port, String type, String line) {
+    var page = new LayerSpec(List.of(), () -> RootDirectory.debian().text("/etc/nginx/conf.d/default.conf", FILE_MODE,
         server(port, "default_type " + type + ";", "location / { return 200 '" + line + "\\n'; }")));
-    return new Sample(names, Stream.concat(web.stream(), Stream.of(page)).toList(), serving(port));
+    return new Sample(names, Stream.concat(web.stream(), Stream.of(page)).toList(), nginxSettings(port));
   }
 
   private String server(int port, String first, String second) {
@@ -119,7 +123,7 @@ final class Catalogue {
         + "  " + first + "\n  " + second + "\n}\n";
   }
 
-  private static ImageSettings serving(int port) {
+  private static ImageSettings nginxSettings(int port) {
     return new ImageSettings().cmd("nginx", "-g", "daemon off;").stopSignal("SIGQUIT").expose(port);
   }
 

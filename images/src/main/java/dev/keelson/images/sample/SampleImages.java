@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.keelson.base.Sha256;
 import dev.keelson.base.UserError;
 import dev.keelson.base.file.AtomicFile;
+import dev.keelson.images.build.HostPrograms;
 import dev.keelson.images.build.Layer;
-import dev.keelson.images.build.Machine;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import dev.keelson.images.registry.RegistryStorage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 /** Builds the sample images whose programs this machine has, in the storage of a registry. */
 public final class SampleImages {
   /** The file that holds the fingerprint of the last complete build. */
-  private static final String MADE = "made";
+  private static final String FINGERPRINT_FILE = "made";
 
   private final SortedMap<String, Path> programs;
   private final boolean hasIpv6;
@@ -42,41 +42,41 @@ public final class SampleImages {
    *
    * @return the Debian packages that the remaining images need
    */
-  public static List<String> make(Path storage) throws IOException {
-    ofThisMachine().update(new RegistryStorage(storage));
+  public static List<String> buildAll(Path storage) throws IOException {
+    forThisMachine().update(new RegistryStorage(storage));
     return missingPackages();
   }
 
-  /** Whether {@link #make} has nothing to do. */
-  public static boolean isMade(Path storage) throws IOException {
-    return ofThisMachine().isCurrent(new RegistryStorage(storage));
+  /** Whether {@link #buildAll} has nothing to do. */
+  public static boolean isBuilt(Path storage) throws IOException {
+    return forThisMachine().isCurrent(new RegistryStorage(storage));
   }
 
   /** The images that this machine can build. */
   public static List<ImageName> names() {
-    return ofThisMachine().available().stream().flatMap(sample -> sample.names().stream()).toList();
+    return forThisMachine().available().stream().flatMap(sample -> sample.names().stream()).toList();
   }
 
   /** The Debian packages that the other images need. */
   public static List<String> missingPackages() {
-    return ofThisMachine().packagesLacking(Catalogue.PACKAGES.keySet());
+    return forThisMachine().packagesLacking(Catalogue.PACKAGES.keySet());
   }
 
   /** Builds one image; empty if no sample has this name. */
-  public static Optional<Image> build(ImageName name, Scratch scratch) throws IOException {
-    return ofThisMachine().image(name, scratch);
+  public static Optional<Image> build(ImageName name, ScratchDirectory scratch) throws IOException {
+    return forThisMachine().image(name, scratch);
   }
 
   /** Rebuilds the samples that the removed images had replaced. */
   public static void restore(Path directory, Collection<ImageName> removed) throws IOException {
     var storage = new RegistryStorage(directory);
-    storage.change(scratch -> ofThisMachine().put(storage, scratch, sample -> removed.stream()
+    storage.change(scratch -> forThisMachine().put(storage, scratch, sample -> removed.stream()
         .anyMatch(name -> name.repository().equals(sample.repository()) && name.tag().equals(sample.tag()))));
   }
 
-  static SampleImages ofThisMachine() {
+  static SampleImages forThisMachine() {
     var programs = new HashMap<String, Path>();
-    Catalogue.PACKAGES.keySet().forEach(name -> Machine.program(name).ifPresent(path -> programs.put(name, path)));
+    Catalogue.PACKAGES.keySet().forEach(name -> HostPrograms.program(name).ifPresent(path -> programs.put(name, path)));
     return new SampleImages(programs, Files.exists(Path.of("/proc/net/if_inet6")));
   }
 
@@ -87,16 +87,16 @@ public final class SampleImages {
     storage.change(scratch -> {
       if (!isCurrent(storage)) { // another process may have built them meanwhile
         var fingerprint = fingerprint();
-        var made = storage.directory().resolve(MADE);
-        Files.deleteIfExists(made);
+        var fingerprintFile = storage.directory().resolve(FINGERPRINT_FILE);
+        Files.deleteIfExists(fingerprintFile);
         put(storage, scratch, _ -> true);
-        AtomicFile.at(made).withHiddenDraft().write(fingerprint);
+        AtomicFile.at(fingerprintFile).withHiddenTempName().write(fingerprint);
       }
     });
   }
 
-  private void put(RegistryStorage storage, Scratch scratch, Predicate<ImageName> wanted) throws IOException {
-    var built = new HashMap<Catalogue.Part, Layer>();
+  private void put(RegistryStorage storage, ScratchDirectory scratch, Predicate<ImageName> wanted) throws IOException {
+    var built = new HashMap<Catalogue.LayerSpec, Layer>();
     for (var sample : available()) {
       var names = sample.names().stream().filter(wanted).toList();
       if (!names.isEmpty()) {
@@ -108,7 +108,7 @@ public final class SampleImages {
     }
   }
 
-  Optional<Image> image(ImageName name, Scratch scratch) throws IOException {
+  Optional<Image> image(ImageName name, ScratchDirectory scratch) throws IOException {
     for (var sample : new Catalogue(programs, hasIpv6).samples()) {
       if (sample.names().contains(name)) {
         if (!missingPackages(sample).isEmpty()) {
@@ -121,7 +121,7 @@ public final class SampleImages {
     return Optional.empty();
   }
 
-  private static Image image(Catalogue.Sample sample, Map<Catalogue.Part, Layer> built, Scratch scratch)
+  private static Image image(Catalogue.Sample sample, Map<Catalogue.LayerSpec, Layer> built, ScratchDirectory scratch)
       throws IOException {
     var layers = new ArrayList<Layer>();
     for (var part : sample.parts()) {
@@ -153,13 +153,13 @@ public final class SampleImages {
   }
 
   private boolean isCurrent(RegistryStorage storage) throws IOException {
-    var made = storage.directory().resolve(MADE);
-    return Files.exists(made) && Files.readString(made).equals(fingerprint());
+    var fingerprintFile = storage.directory().resolve(FINGERPRINT_FILE);
+    return Files.exists(fingerprintFile) && Files.readString(fingerprintFile).equals(fingerprint());
   }
 
   private String fingerprint() throws IOException {
     var hash = Sha256.newDigest();
-    for (var resource : Catalogue.DEFINITION) {
+    for (var resource : Catalogue.DEFINING_RESOURCES) {
       hash.update(Catalogue.bytes(resource));
     }
     for (var program : programs.values()) {

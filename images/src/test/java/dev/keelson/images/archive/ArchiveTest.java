@@ -13,12 +13,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.keelson.base.Product;
 import dev.keelson.base.Sha256;
 import dev.keelson.base.UserError;
-import dev.keelson.images.build.Machine;
+import dev.keelson.images.build.HostPrograms;
 import dev.keelson.images.build.TestImages;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -48,14 +48,14 @@ final class ArchiveTest {
 
   @TempDir
   private Path directory;
-  private Scratch scratch;
+  private ScratchDirectory scratch;
 
   /** The entries of an archive under construction; a content that begins with {@link #LINK} is a symbolic link. */
   private final Map<String, String> entries = new LinkedHashMap<>();
 
   @BeforeEach
   void open() throws IOException {
-    scratch = Scratch.at(directory.resolve("scratch"));
+    scratch = ScratchDirectory.at(directory.resolve("scratch"));
   }
 
   private Map<ImageName, Image> threeNames() throws IOException {
@@ -167,7 +167,7 @@ final class ArchiveTest {
   @ParameterizedTest
   @ValueSource(strings = {"gzip", "zstd"})
   void a_compressed_archive_is_read_unless_it_is_cut(String program) throws IOException, InterruptedException {
-    assumeTrue(Machine.program(program).isPresent(), "needs " + program);
+    assumeTrue(HostPrograms.program(program).isPresent(), "needs " + program);
     var plain = Files.write(directory.resolve("plain"), written(threeNames()));
     var process = new ProcessBuilder(program).redirectInput(plain.toFile()).start();
     var compressed = process.getInputStream().readAllBytes();
@@ -220,11 +220,11 @@ final class ArchiveTest {
     var list = json("{'manifests':[%s]}");
     var others = String.join(",", absent, attestation, other);
 
-    index(blob(Blob.INDEX, list.formatted(others)), ArchiveWriter.FULL_NAME, APP.toString());
+    index(blob(Blob.INDEX, list.formatted(others)), ArchiveWriter.NAME_ANNOTATION, APP.toString());
     assertRefused("has app:1 for linux/sparc, but this machine is linux/" + HERE, tar());
 
     index(blob(Blob.INDEX, list.formatted(others + "," + manifest(HERE) + platform.formatted("linux", HERE))),
-        ArchiveWriter.FULL_NAME, APP.toString());
+        ArchiveWriter.NAME_ANNOTATION, APP.toString());
     assertEquals(sha256(config(HERE)), requireNonNull(read(tar()).get(APP)).config().sha256());
   }
 
@@ -232,21 +232,21 @@ final class ArchiveTest {
   void an_image_for_another_architecture_is_refused_in_both_formats() throws IOException {
     dockerSave("sparc", "['app:1']");
     assertRefused("has app:1 for linux/sparc", tar());
-    index(manifest("sparc"), ArchiveWriter.REFERENCE, "b:2");
+    index(manifest("sparc"), ArchiveWriter.REF_ANNOTATION, "b:2");
     assertRefused("has b:2 for linux/sparc", tar());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"app:1", "docker.io/library/app:1", "app:1@sha256:00"})
   void the_standard_annotation_may_have_the_name(String name) throws IOException {
-    index(manifest(HERE), ArchiveWriter.REFERENCE, name);
+    index(manifest(HERE), ArchiveWriter.REF_ANNOTATION, name);
     assertEquals("app:1", read(tar()).keySet().stream().map(ImageName::familiar).collect(Collectors.joining()));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "latest", "r.test/app@sha256:00", "sha256:00"})
   void a_tag_or_a_digest_alone_is_no_name(String name) throws IOException {
-    index(manifest(HERE), ArchiveWriter.REFERENCE, name);
+    index(manifest(HERE), ArchiveWriter.REF_ANNOTATION, name);
     assertRefused("has an image without a name", tar());
   }
 
@@ -283,7 +283,8 @@ final class ArchiveTest {
     assertRefused("it lists no image", tar());
     entries.put("manifest.json", "[{");
     assertRefused("manifest.json is not valid JSON", tar());
-    index(blob(Blob.MANIFEST, json("{'config':%s}}").formatted(blob("chart", "{}"))), ArchiveWriter.REFERENCE, "c:1");
+    index(blob(Blob.MANIFEST, json("{'config':%s}}").formatted(blob("chart", "{}"))), ArchiveWriter.REF_ANNOTATION,
+        "c:1");
     assertRefused("without a root file system", tar());
   }
 }

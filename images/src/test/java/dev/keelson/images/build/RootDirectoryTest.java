@@ -1,13 +1,13 @@
 package dev.keelson.images.build;
 
-import static dev.keelson.images.build.RootDirectory.DATA;
+import static dev.keelson.images.build.RootDirectory.FILE_MODE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.keelson.images.build.TestImages.File;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ final class RootDirectoryTest {
   private Path directory;
 
   private Layer layer(RootDirectory root) throws IOException {
-    return root.toLayer(Scratch.at(Files.createTempDirectory(directory, "scratch")));
+    return root.toLayer(ScratchDirectory.at(Files.createTempDirectory(directory, "scratch")));
   }
 
   private Map<String, File> files(RootDirectory root) throws IOException {
@@ -33,10 +33,10 @@ final class RootDirectoryTest {
   @Test
   void the_digest_depends_neither_on_order_nor_on_times_and_umask() throws IOException {
     var file = Files.writeString(directory.resolve("file"), "content");
-    var first = layer(new RootDirectory().copy("/a/file", file).text("/b", DATA, "b"));
+    var first = layer(new RootDirectory().copy("/a/file", file).text("/b", FILE_MODE, "b"));
     Files.setLastModifiedTime(file, FileTime.fromMillis(1_000_000));
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-    var second = layer(new RootDirectory().text("/b", DATA, "b").copy("/a/file", file));
+    var second = layer(new RootDirectory().text("/b", FILE_MODE, "b").copy("/a/file", file));
     assertEquals(first.blob().digest(), second.blob().digest());
     assertEquals(first.diffId(), second.diffId());
   }
@@ -55,7 +55,7 @@ final class RootDirectoryTest {
 
   @Test
   void a_program_brings_its_libraries_below_usr() throws IOException {
-    var files = files(RootDirectory.debian().program("/bin/bash", Machine.program("bash").orElseThrow()));
+    var files = files(RootDirectory.debian().program("/bin/bash", HostPrograms.program("bash").orElseThrow()));
     assertEquals(new File(0777, "usr/bin"), files.get("bin"));
     assertTrue(files.containsKey("usr/bin/bash"));
     assertTrue(files.keySet().stream().anyMatch(path -> path.matches("usr/lib.*/libc\\.so\\.6")));
@@ -65,8 +65,8 @@ final class RootDirectoryTest {
 
   @Test
   void the_licences_of_copied_files_are_added() throws IOException {
-    assumeTrue(Machine.program("dpkg-query").isPresent(), "needs dpkg");
-    var root = RootDirectory.debian().program("/bin/bash", Machine.program("bash").orElseThrow());
+    assumeTrue(HostPrograms.program("dpkg-query").isPresent(), "needs dpkg");
+    var root = RootDirectory.debian().program("/bin/bash", HostPrograms.program("bash").orElseThrow());
     assertTrue(Licences.add(root, root.sources()));
     var packages = files(root).getOrDefault("usr/share/doc/packages.txt", new File(0, "")).content();
     assertTrue(packages.contains("bash ") && packages.contains("built from glibc "), packages);

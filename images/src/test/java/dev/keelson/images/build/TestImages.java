@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Image;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.LinkedHashMap;
@@ -21,8 +21,8 @@ public final class TestImages {
   private TestImages() {}
 
   /** Has a layer that all these images share, and one with the text. */
-  public static Image withText(String text, Scratch scratch) throws IOException {
-    var own = new RootDirectory().text("/text", RootDirectory.DATA, text);
+  public static Image withText(String text, ScratchDirectory scratch) throws IOException {
+    var own = new RootDirectory().text("/text", RootDirectory.FILE_MODE, text);
     return new ImageSettings().build(List.of(RootDirectory.debian().toLayer(scratch), own.toLayer(scratch)), scratch);
   }
 

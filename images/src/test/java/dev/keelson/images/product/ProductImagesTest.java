@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.keelson.images.archive.ArchiveReader;
-import dev.keelson.images.build.Machine;
+import dev.keelson.images.build.HostPrograms;
 import dev.keelson.images.build.Target;
 import dev.keelson.images.build.TestImages;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
 import dev.keelson.images.oci.Json;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,13 +32,14 @@ final class ProductImagesTest {
 
   private Image read(Path archive, ImageName name) throws IOException {
     try (var in = Files.newInputStream(archive)) {
-      return requireNonNull(ArchiveReader.read("archive", in, Scratch.at(directory.resolve("scratch"))).get(name));
+      return requireNonNull(ArchiveReader.read("archive", in, ScratchDirectory.at(directory.resolve("scratch")))
+          .get(name));
     }
   }
 
   @Test
   void the_pause_image_is_reproducible_and_does_not_run_as_root() throws IOException {
-    assumeTrue(Machine.program("cc").isPresent(), "needs a C compiler");
+    assumeTrue(HostPrograms.program("cc").isPresent(), "needs a C compiler");
     ProductImages.writePause(Target.HOST, PAUSE, directory.resolve("first.tar"));
     ProductImages.writePause(Target.HOST, PAUSE, directory.resolve("second.tar"));
     assertArrayEquals(
@@ -52,9 +53,9 @@ final class ProductImagesTest {
   @Test
   @Timeout(120)
   void pause_reaps_its_children_and_exits_at_sigterm() throws IOException, InterruptedException {
-    assumeTrue(Machine.program("cc").isPresent(), "needs a C compiler");
+    assumeTrue(HostPrograms.program("cc").isPresent(), "needs a C compiler");
     var program = PauseImage.compile(Target.HOST, PAUSE, directory.resolve("pause"));
-    assertEquals(List.of(), List.copyOf(Machine.libraries(List.of(program))));
+    assertEquals(List.of(), List.copyOf(HostPrograms.libraries(List.of(program))));
     // The shell leaves a child to the program that replaces it. The child exits once that has happened.
     var pause = new ProcessBuilder("sh", "-c",
         "(until [ /proc/$$/exe -ef $0 ]; do sleep 0.01; done) & echo $!; exec $0", program.toString()).start();
@@ -72,7 +73,7 @@ final class ProductImagesTest {
 
   @Test
   void the_etcd_image_has_the_official_paths_and_only_the_files_of_the_store() throws IOException {
-    assumeTrue(Machine.program("busybox").isPresent(), "needs busybox");
+    assumeTrue(HostPrograms.program("busybox").isPresent(), "needs busybox");
     var tree = directory.resolve("tree");
     var kept = List.of("bin/etcd", "bin/etcdctl", "bin/etcdutl", "lib/java.sh", "lib/keelson-store-1.jar",
         "lib/protobuf-java-4.jar", "lib/grpc-protobuf-1.jar", "runtime/bin/java", "share/doc/NOTICES");
@@ -97,7 +98,7 @@ final class ProductImagesTest {
 
   @Test
   void the_etcd_image_for_tutorials_takes_only_the_server_parts_of_a_jdk_and_uses_the_v2_api() throws IOException {
-    assumeTrue(Machine.program("busybox").isPresent(), "needs busybox");
+    assumeTrue(HostPrograms.program("busybox").isPresent(), "needs busybox");
     var kept = List.of("bin/java", "release", "conf/net.properties", "lib/modules", "lib/server/libjvm.so");
     var omitted = List.of("bin/javac", "jmods/java.base.jmod", "lib/src.zip", "lib/libawt_xawt.so");
     var tree = Stream.of("bin/etcd", "bin/etcdctl", "bin/etcdutl", "lib/native/none").map(file -> "tree/" + file);
@@ -107,7 +108,7 @@ final class ProductImagesTest {
       assertTrue(Files.createFile(file).toFile().setExecutable(true));
     }
     var image = TutorialEtcdImage.build(
-        directory.resolve("tree"), directory.resolve("jdk"), Scratch.at(directory.resolve("scratch")));
+        directory.resolve("tree"), directory.resolve("jdk"), ScratchDirectory.at(directory.resolve("scratch")));
 
     var files = TestImages.files(image.layers());
     kept.forEach(file -> assertTrue(files.containsKey("usr/local/lib/keelson/runtime/" + file), file));
@@ -117,9 +118,9 @@ final class ProductImagesTest {
     assertEquals(image.layers().size(), config.path("history").size());
 
     var apk = requireNonNull(files.get("usr/sbin/apk")).content();
-    assertEquals(new Machine.Outcome(0, "sh is already installed\n"),
-        Machine.run(List.of("sh", "-c", apk, "apk", "--no-cache", "add", "sh")));
-    assertEquals(1, Machine.run(List.of("sh", "-c", apk, "apk", "add", "sh", "no-such-program")).status());
-    assertEquals(1, Machine.run(List.of("sh", "-c", apk, "apk", "del", "sh")).status());
+    assertEquals(new HostPrograms.Outcome(0, "sh is already installed\n"),
+        HostPrograms.run(List.of("sh", "-c", apk, "apk", "--no-cache", "add", "sh")));
+    assertEquals(1, HostPrograms.run(List.of("sh", "-c", apk, "apk", "add", "sh", "no-such-program")).status());
+    assertEquals(1, HostPrograms.run(List.of("sh", "-c", apk, "apk", "del", "sh")).status());
   }
 }

@@ -9,7 +9,7 @@ import dev.keelson.images.build.TestImages;
 import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -40,7 +40,7 @@ final class RegistryTest {
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
-    var scratch = Scratch.at(directory.resolve("scratch"));
+    var scratch = ScratchDirectory.at(directory.resolve("scratch"));
     sample = TestImages.withText("sample", scratch);
     own = TestImages.withText("own", scratch);
     loaded = new RegistryStorage(directory.resolve("loaded"));
@@ -132,7 +132,7 @@ final class RegistryTest {
     assertEquals(sample.manifest().digest(), resolve("/v2/library/nginx/manifests/1.7.9?ns=docker.io"));
     assertEquals("404", resolve("/v2/library/nginx/manifests/1.7.9?ns=other.test"));
     var bootcamp = ImageName.of("gcr.io/google-samples/kubernetes-bootcamp:v1");
-    assertTrue(Originals.isUnusable(bootcamp, "arm64"));
-    assertFalse(Originals.isUnusable(bootcamp, "amd64"));
+    assertTrue(UpstreamImages.isUnusable(bootcamp, "arm64"));
+    assertFalse(UpstreamImages.isUnusable(bootcamp, "amd64"));
   }
 }

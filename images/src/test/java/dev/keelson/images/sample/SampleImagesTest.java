@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.base.UserError;
 import dev.keelson.images.build.TestImages;
 import dev.keelson.images.oci.ImageName;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import dev.keelson.images.registry.RegistryStorage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +62,7 @@ final class SampleImagesTest {
     assertEquals(List.of("bash", "catatonit", "curl", "docker-registry", "nginx-light", "perl-base", "redis-server",
         "redis-tools"), samples.packagesLacking(Catalogue.PACKAGES.keySet()));
     var refusal = assertThrows(UserError.class,
-        () -> samples.image(ImageName.of("redis"), Scratch.at(directory.resolve("scratch"))));
+        () -> samples.image(ImageName.of("redis"), ScratchDirectory.at(directory.resolve("scratch"))));
     assertTrue(requireNonNull(refusal.getMessage()).contains("install redis-server redis-tools"));
   }
 

@@ -7,7 +7,7 @@ import dev.keelson.localcluster.Directories;
 import dev.keelson.localcluster.kubeconfig.UserContext;
 import dev.keelson.localcluster.machine.Account;
 import dev.keelson.localcluster.machine.Executor;
-import dev.keelson.localcluster.machine.Observer;
+import dev.keelson.localcluster.machine.HostInspector;
 import dev.keelson.localcluster.machine.SavedSettings;
 import dev.keelson.localcluster.plan.DownPlan;
 import dev.keelson.localcluster.plan.Layout;
@@ -59,22 +59,22 @@ public final class DownCommand implements Callable<Integer> {
       if (deletes) {
         new UserContext(layout, executor).remove();
         executor.execute(DownPlan.wipe(layout));
-        lock.removeDirectory();
+        lock.removeDirectoryOnClose();
       }
     }
     return 0;
   }
 
   private boolean meansClusterOfRoot(Layout layout) {
-    return !Observer.running(layout).namespaces().isEmpty()
+    return !HostInspector.running(layout).namespaces().isEmpty()
         || (target.isDefault() && !SavedSettings.exist(layout.directory()) && SavedSettings.exist(Directories.SYSTEM));
   }
 
   private void stop(Layout layout, Executor executor) {
-    var running = Observer.running(layout);
-    executor.execute(DownPlan.stop(layout, running, Account.isRoot(), Observer.firewall(layout)));
+    var running = HostInspector.running(layout);
+    executor.execute(DownPlan.stop(layout, running, Account.isRoot(), HostInspector.firewall(layout)));
     if (!running.hasMembers() && !target.caller().isCheckout()) {
-      executor.say(SavedSettings.exist(layout.directory()) ? "the cluster is down"
+      executor.print(SavedSettings.exist(layout.directory()) ? "the cluster is down"
           : "there is no local cluster in " + layout.directory());
     }
   }

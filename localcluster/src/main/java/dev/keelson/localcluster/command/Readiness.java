@@ -39,8 +39,8 @@ import java.util.function.BooleanSupplier;
 /** Waits on the command's thread for members and nodes. Fails early if a process has exited, or keeps exiting. */
 final class Readiness implements AutoCloseable {
   /** Enough for an emulated machine. */
-  private static final Duration WAIT_MAX = Duration.ofMinutes(10);
-  private static final Duration PAUSE = Duration.ofMillis(150);
+  private static final Duration READY_TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration POLL = Duration.ofMillis(150);
   private static final UrlClient HTTP = new UrlClient(Duration.ofSeconds(1), Duration.ofSeconds(5));
   private static final int RESTARTS_MAX = 10;
   private static final int TAIL_BYTES = 8 << 10;
@@ -49,8 +49,8 @@ final class Readiness implements AutoCloseable {
   static final class NotReadyException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    NotReadyException(String sentence) {
-      super(sentence);
+    NotReadyException(String message) {
+      super(message);
     }
   }
 
@@ -68,17 +68,17 @@ final class Readiness implements AutoCloseable {
         .forEach(log -> earlierLogs.put(log, log.toFile().length()));
   }
 
-  void members() {
+  void awaitMembers() {
     for (int i : layout.indexes()) {
       var member = Layout.member(i);
       await(member, layout.hasContainers() ? serviceLog(i, "member") : layout.log(member), () -> isServing(i));
-      executor.say("  " + member + " serves the etcd API on 127.0.0.1:" + layout.clientPort(i)
+      executor.print("  " + member + " serves the etcd API on 127.0.0.1:" + layout.clientPort(i)
           + " and the Kubernetes API on 127.0.0.1:" + layout.apiPort(i));
     }
   }
 
   /** Waits until the join token is registered. An agent that starts earlier finds no signature for it, and restarts. */
-  void token(String id) {
+  void awaitToken(String id) {
     await("the token for the nodes", serviceLog(0, "member"), () -> {
       try {
         return JoinTokens.isRegistered(new RestClient(server(0)), id);
@@ -89,7 +89,7 @@ final class Readiness implements AutoCloseable {
   }
 
   /** Waits for the nodes, and returns the pod CIDRs of each. */
-  Map<Integer, List<String>> nodes() {
+  Map<Integer, List<String>> awaitNodes() {
     var ranges = new HashMap<Integer, List<String>>();
     for (int i : layout.indexes()) {
       var name = Layout.node(i);
@@ -99,14 +99,14 @@ final class Readiness implements AutoCloseable {
             .flatMap(ready -> ready.spec().podCIDRs().stream()).toList());
         return !ranges.getOrDefault(i, List.of()).isEmpty();
       });
-      executor.say("  " + name + (layout.settings().get(Setting.POD_NETWORK).equals("none")
+      executor.print("  " + name + (layout.settings().get(Setting.POD_NETWORK).equals("none")
           ? " is registered, and becomes Ready when a pod network runs on it" : " is ready to run pods"));
     }
     return ranges;
   }
 
   /** Waits for a log line, because the API does not distinguish these nodes from those of an earlier start. */
-  void hollowNodes(int count) {
+  void awaitHollowNodes(int count) {
     var log = layout.log(Layout.HOLLOW);
     await("the hollow nodes", log, () -> {
       check(Layout.HOLLOW);
@@ -116,12 +116,12 @@ final class Readiness implements AutoCloseable {
         return false; // a line is incomplete
       }
     });
-    executor.say("  " + count + " nodes are registered");
+    executor.print("  " + count + " nodes are registered");
   }
 
   private void await(String what, Path log, BooleanSupplier isReady) {
     try {
-      boolean ready = Wait.atMost(WAIT_MAX).every(PAUSE).until(() -> {
+      boolean ready = Wait.atMost(READY_TIMEOUT).every(POLL).until(() -> {
         checkProcesses();
         return isReady.getAsBoolean();
       });
@@ -131,7 +131,7 @@ final class Readiness implements AutoCloseable {
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     }
-    throw failure("gave up waiting for " + what + " after " + WAIT_MAX.toMinutes() + " minutes", log);
+    throw failure("gave up waiting for " + what + " after " + READY_TIMEOUT.toMinutes() + " minutes", log);
   }
 
   private void checkProcesses() {
@@ -151,11 +151,11 @@ final class Readiness implements AutoCloseable {
   }
 
   private void checkMember(int index) {
-    check(layout.holder(index));
+    check(layout.processName(index));
     var log = layout.log(Layout.node(index));
-    var news = tail(log, earlierLogs.getOrDefault(log, 0L));
+    var newLines = tail(log, earlierLogs.getOrDefault(log, 0L));
     for (var service : List.of("member", "agent")) {
-      if (news.stream().filter(line -> line.contains(" " + service + " has ended")).count() >= RESTARTS_MAX) {
+      if (newLines.stream().filter(line -> line.contains(" " + service + " has ended")).count() >= RESTARTS_MAX) {
         throw failure("the " + service + " of " + Layout.node(index) + " keeps exiting", serviceLog(index, service));
       }
     }

@@ -54,7 +54,8 @@ public final class SshCommand implements Callable<Integer> {
       throw new UserError("only root can enter a node: run this command with sudo");
     }
     var command = Stream.concat(before.stream().skip(1), after.stream()).toList();
-    Exec.become(cluster.commandIn(node, command.size() == 1 ? List.of("sh", "-c", command.getFirst()) : command));
+    Exec.replaceProcess(cluster.commandIn(node, command.size() == 1 ? List.of("sh", "-c", command.getFirst())
+        : command));
     return 1;
   }
 }

@@ -4,7 +4,7 @@ import dev.keelson.base.UserError;
 import dev.keelson.localcluster.Directories;
 import dev.keelson.localcluster.DirectoryOption;
 import dev.keelson.localcluster.machine.Executor;
-import dev.keelson.localcluster.machine.Observer;
+import dev.keelson.localcluster.machine.HostInspector;
 import dev.keelson.localcluster.machine.StateLock;
 import dev.keelson.localcluster.plan.Caller;
 import dev.keelson.localcluster.plan.Scripts;
@@ -27,7 +27,7 @@ final class Target {
   private boolean isCheckout;
 
   Path directory() {
-    var directory = option.given().filter(_ -> isCheckout).orElseGet(() -> Directories.toChange(option.given()));
+    var directory = option.given().filter(_ -> isCheckout).orElseGet(() -> Directories.forWriting(option.given()));
     if (directory.toString().matches("(?s).*[,:\\\\\\p{Cntrl}].*")) {
       throw new UserError("the path of the cluster's directory contains a comma, colon, backslash or control character,"
           + " which mounts do not accept: choose another with --dir");
@@ -43,13 +43,13 @@ final class Target {
   }
 
   Caller caller() {
-    return new Caller(isCheckout, isDefault() ? "" : " --dir=" + Scripts.word(directory()));
+    return new Caller(isCheckout, isDefault() ? "" : " --dir=" + Scripts.quote(directory()));
   }
 
   StateLock lock(Executor executor) {
-    if (Observer.isInNode()) {
+    if (HostInspector.isInNode()) {
       throw new UserError("this shell is in a node of a local cluster: leave it, and run the command on the machine");
     }
-    return StateLock.take(directory(), () -> executor.say("waiting for another up or down of this cluster ..."));
+    return StateLock.acquire(directory(), () -> executor.print("waiting for another up or down of this cluster ..."));
   }
 }

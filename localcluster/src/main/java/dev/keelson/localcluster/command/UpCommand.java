@@ -11,7 +11,7 @@ import dev.keelson.localcluster.plan.Layout;
 import dev.keelson.localcluster.plan.Setting;
 import dev.keelson.localcluster.plan.Settings;
 import dev.keelson.orchestrator.object.ClusterNetwork;
-import dev.keelson.orchestrator.value.OptionalPart;
+import dev.keelson.orchestrator.value.OptionalComponent;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -66,7 +66,7 @@ public final class UpCommand implements Callable<Integer> {
   private @Nullable Boolean disableKubeProxy;
 
   @Option(names = "--disable", paramLabel = "PART,...",
-      description = "Built-in parts to turn off: " + OptionalPart.CHOICES + " (default: none).")
+      description = "Built-in parts to turn off: " + OptionalComponent.CHOICES + " (default: none).")
   private @Nullable String disable;
 
   @Option(names = "--failover", paramLabel = "MODE",
@@ -152,7 +152,7 @@ public final class UpCommand implements Callable<Integer> {
       var context = new UserContext(layout, executor).add(System.getenv());
       terminal.getOut().print(Welcome.text(layout, target.caller(), context));
       terminal.getOut().flush();
-      Welcome.missingClients().forEach(executor::say);
+      Welcome.missingClients().forEach(executor::print);
     }
     return 0;
   }

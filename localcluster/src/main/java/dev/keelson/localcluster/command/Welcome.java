@@ -1,6 +1,6 @@
 package dev.keelson.localcluster.command;
 
-import static dev.keelson.localcluster.plan.Scripts.word;
+import static dev.keelson.localcluster.plan.Scripts.quote;
 
 import dev.keelson.localcluster.LocalCluster;
 import dev.keelson.localcluster.kubeconfig.UserContext;
@@ -18,15 +18,15 @@ final class Welcome {
   private Welcome() {}
 
   static String text(Layout layout, Caller caller, Optional<UserContext.Added> context) {
-    boolean isOne = layout.indexes().size() == 1;
+    boolean isSingleNode = layout.indexes().size() == 1;
     var sudo = layout.hasContainers() && !caller.isCheckout() ? "sudo " : "";
     var lines = new ArrayList<String>();
-    lines.add((isOne ? "One member is up" : "Three members are up")
-        + (layout.hasContainers() ? (isOne ? ", " : ", each ") + "in a node that runs pods" : "") + "."
+    lines.add((isSingleNode ? "One member is up" : "Three members are up")
+        + (layout.hasContainers() ? (isSingleNode ? ", " : ", each ") + "in a node that runs pods" : "") + "."
         + context.map(added -> "\nThe context \"" + added.name() + "\" is the current one in " + added.file() + ".")
             .orElse("") + " Try:\n");
     if (context.filter(UserContext.Added::isUsual).isEmpty()) {
-      lines.add("  export KUBECONFIG=" + word(context.map(UserContext.Added::file).orElse(layout.kubeconfig(0))));
+      lines.add("  export KUBECONFIG=" + quote(context.map(UserContext.Added::file).orElse(layout.kubeconfig(0))));
     }
     lines.add("  kubectl get nodes\n  kubectl create deployment web --image=nginx --replicas=3");
     lines.add(!layout.hasContainers() ? "  kubectl get pods --watch\n" : """

@@ -12,7 +12,7 @@ import jdk.net.ExtendedSocketOptions;
 
 /** Forwards loopback ports to the nodes, and remembers for which client it opened each connection. Thread-safe. */
 final class Forwarder {
-  private static final int CONNECT_MILLIS_MAX = 2000;
+  private static final int CONNECT_TIMEOUT_MILLIS = 2000;
   /** A node that has lost power closes no connection, and the client's own keepalive probes reach only this process. */
   private static final int KEEPALIVE_SECONDS = 5;
   private static final int KEEPALIVE_PROBES = 3;
@@ -26,11 +26,11 @@ final class Forwarder {
         server.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, KEEPALIVE_SECONDS)
             .setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, KEEPALIVE_SECONDS)
             .setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, KEEPALIVE_PROBES);
-        server.connect(target, CONNECT_MILLIS_MAX);
+        server.connect(target, CONNECT_TIMEOUT_MILLIS);
         var onward = new Connection((InetSocketAddress) server.getLocalSocketAddress(), target);
         clients.put(onward, client);
         try {
-          Relay.join(client, server);
+          Relay.pipe(client, server);
         } finally {
           clients.remove(onward, client);
         }
@@ -44,13 +44,14 @@ final class Forwarder {
     if (client == null) {
       return check.isAdministrator(connection);
     }
-    var origin = ends(client);
+    var origin = connectionOf(client);
     // After a reset, the check may have seen another client that has the same port.
     return check.isAdministrator(origin)
-        && clients.values().stream().filter(each -> ends(each).equals(origin)).count() == 1 && !client.isClosed();
+        && clients.values().stream().filter(each -> connectionOf(each).equals(origin)).count() == 1
+        && !client.isClosed();
   }
 
-  private static Connection ends(Socket client) {
+  private static Connection connectionOf(Socket client) {
     return new Connection(
         (InetSocketAddress) client.getRemoteSocketAddress(), (InetSocketAddress) client.getLocalSocketAddress());
   }

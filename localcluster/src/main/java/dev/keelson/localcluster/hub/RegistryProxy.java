@@ -30,8 +30,8 @@ import java.util.regex.Pattern;
  */
 record RegistryProxy(Set<String> nodes, String key, String registries) {
   /** The timeout for reading a request, and for lookup plus connect, so that a pull fails soon behind a firewall. */
-  private static final Duration WAIT_MAX = Duration.ofSeconds(8);
-  private static final Duration PROBE_MAX = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(8);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
   private static final int HEAD_BYTES_MAX = 8 << 10;
   private static final Pattern REQUEST = Pattern.compile("CONNECT ([A-Za-z0-9.-]+:\\d{1,5}) \\S+");
 
@@ -40,8 +40,8 @@ record RegistryProxy(Set<String> nodes, String key, String registries) {
     if (!nodes.contains(client.getInetAddress().getHostAddress())) {
       return;
     }
-    client.setSoTimeout((int) WAIT_MAX.toMillis());
-    var head = head(client.getInputStream());
+    client.setSoTimeout((int) TIMEOUT.toMillis());
+    var head = readHead(client.getInputStream());
     client.setSoTimeout(0);
     var request = REQUEST.matcher(head.getFirst());
     if (head.stream().noneMatch(this::hasKey)) {
@@ -60,7 +60,7 @@ record RegistryProxy(Set<String> nodes, String key, String registries) {
     if (registries.equals("none")) {
       return false;
     }
-    try (var socket = connect(target(registry), PROBE_MAX)) {
+    try (var socket = connect(target(registry), PROBE_TIMEOUT)) {
       return socket.isConnected();
     } catch (IOException | CompletionException _) {
       return false;
@@ -72,9 +72,9 @@ record RegistryProxy(Set<String> nodes, String key, String registries) {
   }
 
   private static void tunnel(Socket client, String target) throws IOException {
-    try (var server = connect(target, WAIT_MAX)) {
+    try (var server = connect(target, TIMEOUT)) {
       respond(client, "200 connected");
-      Relay.join(client, server);
+      Relay.pipe(client, server);
     } catch (CompletionException failed) {
       respond(client, failed.getCause() instanceof TimeoutException
           ? "504 not in the local registry, and " + target + " does not answer this machine"
@@ -120,7 +120,7 @@ record RegistryProxy(Set<String> nodes, String key, String registries) {
   }
 
   /** Reads single bytes, because what follows belongs to the tunnel. */
-  private static List<String> head(InputStream in) throws IOException {
+  private static List<String> readHead(InputStream in) throws IOException {
     var head = new StringBuilder();
     while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
       int next = in.read();

@@ -25,7 +25,7 @@ final class Relay implements AutoCloseable {
   }
 
   private final ServerSocket listener;
-  private final Semaphore room = new Semaphore(CONNECTIONS_MAX);
+  private final Semaphore permits = new Semaphore(CONNECTIONS_MAX);
 
   private Relay(ServerSocket listener) {
     this.listener = listener;
@@ -51,12 +51,12 @@ final class Relay implements AutoCloseable {
 
   private void accept(Handler handler) {
     while (!listener.isClosed()) {
-      room.acquireUninterruptibly();
+      permits.acquireUninterruptibly();
       try {
         var client = listener.accept();
         Threads.start("relay", () -> serve(client, handler));
       } catch (IOException _) {
-        room.release();
+        permits.release();
         LockSupport.parkNanos(PAUSE_AFTER_FAILURE.toNanos()); // out of file descriptors, or closed
       }
     }
@@ -68,12 +68,12 @@ final class Relay implements AutoCloseable {
     } catch (IOException _) {
       // The client sees its connection closed, as if it had connected directly.
     } finally {
-      room.release();
+      permits.release();
     }
   }
 
   /** Returns when both directions have ended. A side that only stops sending still gets the other's bytes. */
-  static void join(Socket client, Socket server) {
+  static void pipe(Socket client, Socket server) {
     var back = Threads.start("relay-back", () -> copy(server, client));
     copy(client, server);
     try {

@@ -26,12 +26,12 @@ final class StoreClients implements OwnerQueries.Check {
   public boolean isAdministrator(Connection connection) throws IOException {
     for (int i : layout.indexes()) {
       if (layout.ipv4().node(i).equals(connection.client().getAddress().getHostAddress())) {
-        var init = Processes.init(layout, Layout.node(i));
+        var init = Processes.initPid(layout, Layout.node(i));
         return init.isPresent()
-            && new SocketOwners(Path.of("/proc/" + init.getAsLong())).isOneOf(Administrators.usual(), connection);
+            && new SocketOwners(Path.of("/proc/" + init.getAsLong())).isOneOf(Administrators.defaults(), connection);
       }
     }
-    var uids = Administrators.withThoseIn(layout.file(Layout.STORE_ADMINS));
+    var uids = Administrators.defaultsPlusFile(layout.file(Layout.STORE_ADMINS));
     // This process runs as root, but only connects on behalf of others, also as the registry proxy.
     var owners = new SocketOwners(Administrators.SELF).exceptProcess(ProcessHandle.current().pid());
     return forwarder.checkOrigin(connection, origin -> owners.isOneOf(uids, origin));

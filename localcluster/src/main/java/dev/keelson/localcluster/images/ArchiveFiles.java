@@ -4,7 +4,7 @@ import dev.keelson.base.UserError;
 import dev.keelson.images.archive.ArchiveReader;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -37,14 +37,14 @@ record ArchiveFiles(List<String> files, InputStream standardInput) {
   }
 
   /** Returns the images by name and architecture. An image in a later archive replaces an earlier one. */
-  Map<ImageName, Map<String, Image>> read(List<String> architectures, Scratch scratch, Consumer<String> notes)
+  Map<ImageName, Map<String, Image>> read(List<String> architectures, ScratchDirectory scratch, Consumer<String> notes)
       throws IOException {
     var images = new LinkedHashMap<ImageName, Map<String, Image>>();
     for (var file : files) {
       boolean piped = file.equals(STANDARD_INPUT);
       var source = piped ? "standard input" : file;
       try (var in = piped ? standardInput : Files.newInputStream(Path.of(file))) {
-        var progress = new Progress(in, source, piped ? 0 : Files.size(Path.of(file)), notes);
+        var progress = new ProgressInputStream(in, source, piped ? 0 : Files.size(Path.of(file)), notes);
         ArchiveReader.read(source, progress, scratch, architectures)
             .forEach((name, variants) -> images.computeIfAbsent(name, _ -> new TreeMap<>()).putAll(variants));
       }

@@ -8,7 +8,7 @@ import dev.keelson.images.archive.ArchiveReader;
 import dev.keelson.images.archive.ArchiveWriter;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import dev.keelson.images.registry.RegistryStorage;
 import dev.keelson.localcluster.images.NodeImport.State;
 import dev.keelson.orchestrator.client.RestClient;
@@ -48,7 +48,7 @@ public record ClusterImages(
   private static final List<String> ARCHITECTURES =
       Stream.of(Product.architecture(), "amd64", "arm64").distinct().toList();
   /** Enough for an agent to reconnect. */
-  private static final Duration SILENCE_MAX = Duration.ofSeconds(30);
+  private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration POLL_PERIOD = Duration.ofMillis(500);
 
   public void load(List<String> files, InputStream standardInput) throws IOException, InterruptedException {
@@ -70,7 +70,7 @@ public record ClusterImages(
       variants(name).stream().filter(variant -> !entries.containsKey(variant.entry().name())).forEach(variant ->
           notes.accept("note: " + variant.architecture() + " nodes keep the earlier " + name.familiar()));
     }
-    report(await(names, ImageLoader.importLimit(entries.values().stream().mapToLong(SharedFile::size).sum())));
+    report(await(names, ImageLoader.importTimeout(entries.values().stream().mapToLong(SharedFile::size).sum())));
   }
 
   /** Keeps the disk reserve, because the workspace is on the store's disk. */
@@ -82,17 +82,17 @@ public record ClusterImages(
     }
   }
 
-  private SharedFile upload(ImageName name, Image image, Scratch scratch) throws IOException {
+  private SharedFile upload(ImageName name, Image image, ScratchDirectory scratch) throws IOException {
     var archive = scratch.write(FileClient.CONTENT_TYPE, out -> ArchiveWriter.write(Map.of(name, image), out));
-    if (archive.size() >= Progress.STEP_MIN) {
+    if (archive.size() >= ProgressInputStream.STEP_MIN) {
       notes.accept("copying " + name.familiar() + " to the servers");
     }
     var file = new SharedFile(archive.sha256(), archive.size());
     try {
       new FileClient(api).upload(archive.file(), file).forEach(warning -> notes.accept("warning: " + warning));
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted while copying " + name.familiar(), ending);
+      throw new IOException("interrupted while copying " + name.familiar(), interrupted);
     } catch (IOException failed) {
       throw new UserError("cannot copy " + name.familiar() + " to the servers: " + Causes.of(failed)
           + "; --local loads it into this machine only", failed);
@@ -107,7 +107,7 @@ public record ClusterImages(
       var imports = imports(names);
       var states = imports.values().stream().flatMap(List::stream).map(NodeImport::state).toList();
       var maxWait = states.contains(State.IMPORTING) ? limit
-          : states.contains(State.SILENT) ? SILENCE_MAX : Duration.ZERO;
+          : states.contains(State.SILENT) ? RECONNECT_TIMEOUT : Duration.ZERO;
       var waited = POLL_PERIOD.multipliedBy(pauses.getAndIncrement());
       return Optional.of(imports).filter(_ -> waited.compareTo(maxWait) >= 0);
     }).orElseThrow();
@@ -134,7 +134,7 @@ public record ClusterImages(
           case SILENT, DOWN, OTHER_ARCHITECTURE -> notes.accept("note: " + node.describe(name.familiar()));
         }
       }
-      ImageLoader.notePullPolicy(name, notes);
+      ImageLoader.printPullPolicyHint(name, notes);
     });
     if (!failures.isEmpty()) {
       throw new UserError(String.join("; ", failures) + ": see \"journalctl -u keelson-agent\" there, and load the"
@@ -175,7 +175,8 @@ public record ClusterImages(
   }
 
   /** Downloads the named images that the cluster has, for this machine's architecture if possible. */
-  public Map<ImageName, Image> fetch(List<ImageName> names, Scratch scratch) throws IOException, InterruptedException {
+  public Map<ImageName, Image> fetch(List<ImageName> names, ScratchDirectory scratch) throws IOException,
+      InterruptedException {
     var images = new LinkedHashMap<ImageName, Image>();
     for (var name : names) {
       var variants = variants(name);

@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 /** Loads images into all nodes of a target, and removes them. Nothing changes until every archive has been checked. */
 public final class ImageLoader {
   /** Enough for a node that has just started. */
-  private static final Duration IMPORT_MAX = Duration.ofMinutes(3);
+  private static final Duration IMPORT_TIMEOUT = Duration.ofMinutes(3);
   private static final long SLOWEST_BYTES_PER_SECOND = 1 << 20;
   private static final int BUFFER_BYTES = 128 << 10;
 
@@ -56,12 +56,12 @@ public final class ImageLoader {
     });
     var bytes = images.values().stream().flatMap(image -> image.layers().stream()).mapToLong(Blob::size).sum();
     for (var name : images.keySet()) {
-      report(name, importLimit(bytes));
+      report(name, importTimeout(bytes));
     }
   }
 
-  static Duration importLimit(long bytes) {
-    return IMPORT_MAX.plusSeconds(bytes / SLOWEST_BYTES_PER_SECOND);
+  static Duration importTimeout(long bytes) {
+    return IMPORT_TIMEOUT.plusSeconds(bytes / SLOWEST_BYTES_PER_SECOND);
   }
 
   private void change(RegistryStorage.Change change) throws IOException {
@@ -99,7 +99,7 @@ public final class ImageLoader {
   }
 
   private void stage(NodeImages node, ImageName name, Image image) throws IOException {
-    if (image.layers().stream().mapToLong(Blob::size).sum() >= Progress.STEP_MIN) {
+    if (image.layers().stream().mapToLong(Blob::size).sum() >= ProgressInputStream.STEP_MIN) {
       notes.accept("copying " + name.familiar() + " to " + node.name());
     }
     Files.createDirectories(node.directory());
@@ -143,11 +143,11 @@ public final class ImageLoader {
     results.accept("loaded " + name.familiar() + (running.isEmpty() ? "" : " into " + names(running))
         + (stopped.isEmpty() ? "" : "; " + names(stopped) + " will import it at the next start"));
     if (target.mirror() == Mirror.NONE) {
-      notePullPolicy(name, notes);
+      printPullPolicyHint(name, notes);
     }
   }
 
-  static void notePullPolicy(ImageName name, Consumer<String> notes) {
+  static void printPullPolicyHint(ImageName name, Consumer<String> notes) {
     if (name.tag().equals("latest")) {
       notes.accept("note: pods need \"imagePullPolicy: IfNotPresent\" for " + name.familiar()
           + ", because the tag latest is pulled from its registry by default");

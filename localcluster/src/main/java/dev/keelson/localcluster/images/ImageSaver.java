@@ -4,7 +4,7 @@ import dev.keelson.base.UserError;
 import dev.keelson.images.archive.ArchiveReader;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import dev.keelson.images.product.TutorialEtcdImage;
 import dev.keelson.images.sample.SampleImages;
 import dev.keelson.localcluster.LocalCluster;
@@ -23,7 +23,8 @@ public final class ImageSaver {
   private ImageSaver() {}
 
   public static Map<ImageName, Image> collect(
-      List<ImageName> names, Optional<ImageTarget> target, Scratch scratch, Consumer<String> notes) throws IOException {
+      List<ImageName> names, Optional<ImageTarget> target, ScratchDirectory scratch, Consumer<String> notes)
+      throws IOException {
     var images = new LinkedHashMap<ImageName, Image>();
     for (var name : names) {
       Optional<Image> image = target.isPresent() ? find(name, target.get(), scratch) : Optional.empty();
@@ -38,13 +39,13 @@ public final class ImageSaver {
   }
 
   /** The etcd image is too large to build for every cluster, so it is in no registry. */
-  private static Optional<Image> sample(ImageName name, Scratch scratch) throws IOException {
+  private static Optional<Image> sample(ImageName name, ScratchDirectory scratch) throws IOException {
     return name.equals(TutorialEtcdImage.NAME)
         ? Optional.of(TutorialEtcdImage.build(LocalCluster.home(), Path.of(System.getProperty("java.home")), scratch))
         : SampleImages.build(name, scratch);
   }
 
-  private static Optional<Image> find(ImageName name, ImageTarget target, Scratch scratch) throws IOException {
+  private static Optional<Image> find(ImageName name, ImageTarget target, ScratchDirectory scratch) throws IOException {
     if (target.mirror() != Mirror.NONE) {
       return target.storage().image(target.repository(name), name.tag());
     }

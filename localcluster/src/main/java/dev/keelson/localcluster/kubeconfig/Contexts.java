@@ -77,10 +77,11 @@ final class Contexts {
         .ifPresent(first -> cluster.setCertificateAuthorityDataText(first.cluster().certificateAuthorityDataText()));
     cluster.editExtensions().add(NamedExtension.empty().setName(EXTENSION)
         .setExtension(JsonNodeFactory.instance.objectNode().put("directory", own.toString())));
-    entry(config.editClusters(), name, NamedCluster.empty()::setName).setCluster(cluster.setServer(layout.apiUrl(0)));
+    findOrAdd(config.editClusters(), name, NamedCluster.empty()::setName)
+        .setCluster(cluster.setServer(layout.apiUrl(0)));
     // Edits the existing context, to keep a namespace that the user has set.
-    entry(config.editContexts(), name, NamedContext.empty()::setName).editContext().setCluster(name).setUser(name);
-    entry(config.editUsers(), name, NamedAuthInfo.empty()::setName)
+    findOrAdd(config.editContexts(), name, NamedContext.empty()::setName).editContext().setCluster(name).setUser(name);
+    findOrAdd(config.editUsers(), name, NamedAuthInfo.empty()::setName)
         .setUser(administrator.config.users().stream().findFirst().orElse(NamedAuthInfo.ABSENT).user());
     config.setCurrentContext(name);
     return name;
@@ -108,7 +109,7 @@ final class Contexts {
         .map(entry -> Path.of(entry.extension().path("directory").asText()));
   }
 
-  private static <T extends View> T entry(KeyedList<T> list, String name, Function<String, T> create) {
+  private static <T extends View> T findOrAdd(KeyedList<T> list, String name, Function<String, T> create) {
     return list.find(name).orElseGet(() -> {
       list.add(create.apply(name));
       return list.getLast();

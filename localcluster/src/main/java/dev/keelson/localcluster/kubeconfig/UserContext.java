@@ -36,11 +36,12 @@ public record UserContext(Layout layout, Executor executor) {
     if (setting.equals("none")) {
       return Optional.empty();
     }
-    var usual = usual(environment);
-    var file = setting.isEmpty() ? usual : new OwnedFile(usual.owner(), Path.of(setting));
+    var defaultFile = defaultFile(environment);
+    var file = setting.isEmpty() ? defaultFile : new OwnedFile(defaultFile.owner(), Path.of(setting));
     if (file.path().startsWith(SERVER_DATA) || layout.indexes().stream().map(layout::kubeconfig)
         .anyMatch(file.path()::equals)) {
-      executor.say("no context was added to " + file.path() + ", which a server writes: name a file with --kubeconfig");
+      executor.print("no context was added to " + file.path()
+          + ", which a server writes: name a file with --kubeconfig");
       return Optional.empty();
     }
     try {
@@ -50,9 +51,9 @@ public record UserContext(Layout layout, Executor executor) {
           .map(each -> each.owner() + " " + each.path() + "\n").collect(Collectors.joining());
       executor.execute(List.of(new Step.Write(layout.file("contexts"), list, "rw-------")));
       file.write(contexts.yaml());
-      return Optional.of(new Added(name, file.path(), file.equals(usual)));
+      return Optional.of(new Added(name, file.path(), file.equals(defaultFile)));
     } catch (IOException failed) {
-      executor.say("warning: no context was added to " + file.path() + " (" + failed.getMessage()
+      executor.print("warning: no context was added to " + file.path() + " (" + failed.getMessage()
           + "): correct that and run this command again, or name another file with --kubeconfig");
       return Optional.empty();
     }
@@ -64,10 +65,10 @@ public record UserContext(Layout layout, Executor executor) {
         var contexts = Contexts.parse(file.read());
         if (contexts.remove(layout.directory())) {
           file.write(contexts.yaml());
-          executor.say("removed the context from " + file.path());
+          executor.print("removed the context from " + file.path());
         }
       } catch (IOException failed) {
-        executor.say("warning: failed to remove the context from " + file.path() + " (" + failed.getMessage()
+        executor.print("warning: failed to remove the context from " + file.path() + " (" + failed.getMessage()
             + "): remove it with \"kubectl config delete-context\"");
       }
     }
@@ -79,7 +80,7 @@ public record UserContext(Layout layout, Executor executor) {
   }
 
   /** Returns kubectl's default file. The first one in KUBECONFIG takes precedence for all entries. */
-  static OwnedFile usual(Map<String, String> environment) {
+  static OwnedFile defaultFile(Map<String, String> environment) {
     var caller = sudoCaller(environment);
     var home = caller.map(entry -> Path.of(entry.get(5))).orElseGet(Account::home);
     var path = Stream.of(environment.getOrDefault("KUBECONFIG", "").split(":")).filter(each -> !each.isEmpty())

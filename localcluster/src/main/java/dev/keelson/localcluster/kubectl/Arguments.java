@@ -29,7 +29,7 @@ record Arguments(List<String> typed, List<Flag> flags, List<Operand> operands, O
       "override-type", "overrides", "pod-running-timeout", "port", "replicas", "requests", "restart", "schedule",
       "serviceaccount", "template", "timeout");
 
-  private static final Map<Character, String> LETTERS = Map.ofEntries(Map.entry('c', "container"),
+  private static final Map<Character, String> SHORT_FLAGS = Map.ofEntries(Map.entry('c', "container"),
       Map.entry('f', "filename"), Map.entry('h', "help"), Map.entry('i', "stdin"), Map.entry('l', "labels"),
       Map.entry('n', "namespace"), Map.entry('o', "output"), Map.entry('q', "quiet"), Map.entry('r', "replicas"),
       Map.entry('s', "server"), Map.entry('t', "tty"), Map.entry('v', "v"));
@@ -56,7 +56,7 @@ record Arguments(List<String> typed, List<Flag> flags, List<Operand> operands, O
     }
 
     /** Formats the flag without credentials, for messages and annotations. */
-    String shown() {
+    String redacted() {
       return name.equals("token") || name.equals("password") ? "--" + name + "=REDACTED" : word();
     }
   }
@@ -93,7 +93,7 @@ record Arguments(List<String> typed, List<Flag> flags, List<Operand> operands, O
   private static List<Flag> shortFlags(String word, int position) {
     var flags = new ArrayList<Flag>();
     for (int i = 1; i < word.length(); i++) {
-      var name = LETTERS.getOrDefault(word.charAt(i), word.substring(i, i + 1));
+      var name = SHORT_FLAGS.getOrDefault(word.charAt(i), word.substring(i, i + 1));
       var tail = word.substring(i + 1);
       if (tail.startsWith("=") || (takesValue(name) && !tail.isEmpty())) {
         flags.add(new Flag(name, tail.replaceFirst("^=", ""), position));
@@ -131,11 +131,11 @@ record Arguments(List<String> typed, List<Flag> flags, List<Operand> operands, O
     return value(name).filter(value -> !value.matches("0|f|F|false|False|FALSE")).isPresent();
   }
 
-  List<String> words(Predicate<Flag> which) {
-    return flags.stream().filter(which).map(Flag::word).toList();
+  List<String> words(Predicate<Flag> filter) {
+    return flags.stream().filter(filter).map(Flag::word).toList();
   }
 
-  List<String> shown(Predicate<Flag> which) {
-    return flags.stream().filter(which).map(Flag::shown).toList();
+  List<String> redacted(Predicate<Flag> filter) {
+    return flags.stream().filter(filter).map(Flag::redacted).toList();
   }
 }

@@ -14,13 +14,13 @@ record Generator(Kind kind, String apiVersion) {
     CRON_JOB("CronJob", "OnFailure", "Never"),
     POD("Pod", "Always", "OnFailure", "Never");
 
-    final String title;
+    final String kindName;
     /** The default comes first. */
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
     final List<String> restartPolicies;
 
-    Kind(String title, String... restartPolicies) {
-      this.title = title;
+    Kind(String kindName, String... restartPolicies) {
+      this.kindName = kindName;
       this.restartPolicies = List.of(restartPolicies);
     }
 
@@ -29,7 +29,7 @@ record Generator(Kind kind, String apiVersion) {
     }
   }
 
-  private static final Map<String, Generator> NAMED = Map.of(
+  private static final Map<String, Generator> BY_NAME = Map.of(
       "deployment/apps.v1", new Generator(Kind.DEPLOYMENT, "apps/v1"),
       "deployment/apps.v1beta1", new Generator(Kind.DEPLOYMENT, "apps/v1beta1"),
       "deployment/v1beta1", new Generator(Kind.DEPLOYMENT, "extensions/v1beta1"),
@@ -41,18 +41,18 @@ record Generator(Kind kind, String apiVersion) {
 
   /** Selects the generator from the flags, and rejects flags that contradict it. */
   static Generator of(Arguments line) {
-    var name = line.value("generator").orElseGet(() -> implied(line));
-    var generator = NAMED.get(name);
+    var name = line.value("generator").orElseGet(() -> impliedName(line));
+    var generator = BY_NAME.get(name);
     if (generator == null) {
       throw new UserError("--generator=" + name + " is not known: use one of "
-          + String.join(", ", new TreeSet<>(NAMED.keySet())));
+          + String.join(", ", new TreeSet<>(BY_NAME.keySet())));
     }
     generator.check(line);
     return generator;
   }
 
   /** An interactive run gets a Pod, because only the real {@code kubectl run} can attach to what it creates. */
-  private static String implied(Arguments line) {
+  private static String impliedName(Arguments line) {
     if (line.value("schedule").isPresent()) {
       return "cronjob/v1";
     }
@@ -69,20 +69,20 @@ record Generator(Kind kind, String apiVersion) {
 
   private void check(Arguments line) {
     if (!kind.restartPolicies.contains(restartPolicy(line))) {
-      throw new UserError("--restart=" + restartPolicy(line) + " is not valid for a " + kind.title + ": use "
+      throw new UserError("--restart=" + restartPolicy(line) + " is not valid for a " + kind.kindName + ": use "
           + String.join(" or ", kind.restartPolicies));
     }
     if (kind != Kind.POD && isInteractive(line)) {
-      throw new UserError("cannot attach to a " + kind.title + ": leave out --stdin, --attach and --rm, and use"
+      throw new UserError("cannot attach to a " + kind.kindName + ": leave out --stdin, --attach and --rm, and use"
           + " \"kubectl exec\" once its pod is running");
     }
     if (!kind.hasReplicas() && !line.value("replicas").orElse("1").equals("1")) {
-      throw new UserError("the other flags select a " + kind.title + ", which has no replicas: leave out --replicas,"
+      throw new UserError("the other flags select a " + kind.kindName + ", which has no replicas: leave out --replicas,"
           + " or leave out --restart, --schedule, --generator, --stdin, --attach and --rm to get a Deployment");
     }
     if ((kind == Kind.CRON_JOB) != line.value("schedule").isPresent()) {
       throw new UserError(kind == Kind.CRON_JOB ? "a CronJob needs a schedule: add one, such as --schedule='0 * * * *'"
-          : "a " + kind.title + " has no schedule: leave out --schedule or --generator");
+          : "a " + kind.kindName + " has no schedule: leave out --schedule or --generator");
     }
   }
 

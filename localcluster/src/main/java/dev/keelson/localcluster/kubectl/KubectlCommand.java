@@ -58,7 +58,7 @@ public final class KubectlCommand implements Callable<Integer> {
     translation.notes().forEach(System.err::println);
     var command = Translation.join(List.of(kubectl.toString()), translation.arguments());
     if (translation.manifest().isEmpty()) {
-      Exec.become(command);
+      Exec.replaceProcess(command);
     }
     var process = new ProcessBuilder(command).inheritIO().redirectInput(Redirect.PIPE).start();
     try (var input = process.getOutputStream()) {
@@ -71,13 +71,13 @@ public final class KubectlCommand implements Callable<Integer> {
 
   /** Finds the real kubectl. Skips the wrapper of {@code keelson lab}, which runs this command. */
   public static Optional<Path> find(Map<String, String> environment) {
-    var named = environment.getOrDefault(VARIABLE, "");
-    if (!named.isEmpty() && !isReal(Path.of(named))) {
-      throw new UserError(VARIABLE + "=" + named + " is not the path of a real kubectl: correct or unset it");
+    var configured = environment.getOrDefault(VARIABLE, "");
+    if (!configured.isEmpty() && !isReal(Path.of(configured))) {
+      throw new UserError(VARIABLE + "=" + configured + " is not the path of a real kubectl: correct or unset it");
     }
-    var places = !named.isEmpty() ? Stream.of(Path.of(named))
+    var candidates = !configured.isEmpty() ? Stream.of(Path.of(configured))
         : SearchPath.matches("kubectl", environment.getOrDefault("PATH", ""));
-    return places.filter(KubectlCommand::isReal).map(Path::toAbsolutePath).findFirst();
+    return candidates.filter(KubectlCommand::isReal).map(Path::toAbsolutePath).findFirst();
   }
 
   private static boolean isReal(Path file) {

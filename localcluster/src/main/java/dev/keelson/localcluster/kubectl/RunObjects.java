@@ -50,7 +50,7 @@ record RunObjects(Arguments line, Generator generator, String name, List<String>
 
   ObjectNode workload() {
     var kind = generator.kind();
-    var object = object(generator.apiVersion(), kind.title);
+    var object = object(generator.apiVersion(), kind.kindName);
     switch (kind) {
       case DEPLOYMENT -> Deployment.of(object).editSpec().setSelector(LabelSelector.empty().setMatchLabels(labels()))
           .setStrategy(DeploymentStrategy.empty()).setTemplate(template()).setReplicas(replicas());
@@ -84,7 +84,7 @@ record RunObjects(Arguments line, Generator generator, String name, List<String>
   private ObjectNode object(String apiVersion, String kind) {
     var metadata = newMetadata().setName(name).setLabels(labels());
     line.value("namespace").ifPresent(metadata::setNamespace);
-    if (kind.equals(Kind.POD.title)) {
+    if (kind.equals(Kind.POD.kindName)) {
       annotate(metadata);
     }
     var object = PartialObjectMetadata.empty().setApiVersion(apiVersion).setKind(kind).setMetadata(metadata).tree();
@@ -155,7 +155,7 @@ record RunObjects(Arguments line, Generator generator, String name, List<String>
   /** Formats the command as kubectl records it: the operands, then the sorted flags, each with a value. */
   private String changeCause() {
     var flags = line.flags().stream().sorted(Comparator.comparing(Arguments.Flag::name))
-        .map(flag -> flag.shown() + (flag.value() == null ? "=true" : "")).toList();
+        .map(flag -> flag.redacted() + (flag.value() == null ? "=true" : "")).toList();
     return String.join(" ", Translation.join(List.of("kubectl", "run", name), command, flags));
   }
 

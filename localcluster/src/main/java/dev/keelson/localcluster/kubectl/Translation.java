@@ -29,7 +29,7 @@ record Translation(List<String> arguments, Optional<String> manifest, List<Strin
       return unchanged(line);
     }
     return switch (line.verb()) {
-      case "run" -> Run.translate(line);
+      case "run" -> RunTranslator.translate(line);
       case "get" -> get(line);
       // Every current kubectl still accepts --record, but its warning names no replacement.
       default -> new Translation(typed, Optional.empty(), line.isOn("record") ? List.of(recordNote()) : List.of());
@@ -46,7 +46,7 @@ record Translation(List<String> arguments, Optional<String> manifest, List<Strin
     }
     var verb = List.of("api-resources");
     return new Translation(join(verb, line.words(_ -> true)), Optional.empty(),
-        List.of(currentForm(join(verb, line.shown(_ -> true)))));
+        List.of(currentForm(join(verb, line.redacted(_ -> true)))));
   }
 
   /**
@@ -69,7 +69,7 @@ record Translation(List<String> arguments, Optional<String> manifest, List<Strin
     var command = join(List.of("--"),
         ownsAll ? words.subList(first, words.size()) : line.typed().subList(start, line.typed().size()));
     return new Translation(join(head, line.words(own), command), Optional.empty(),
-        List.of(currentForm(join(head, line.shown(own), command))));
+        List.of(currentForm(join(head, line.redacted(own), command))));
   }
 
   private static boolean isForExec(Flag flag) {
@@ -78,7 +78,7 @@ record Translation(List<String> arguments, Optional<String> manifest, List<Strin
   }
 
   static String currentForm(List<String> arguments) {
-    return "With current kubectl: kubectl " + arguments.stream().map(Scripts::word).collect(Collectors.joining(" "));
+    return "With current kubectl: kubectl " + arguments.stream().map(Scripts::quote).collect(Collectors.joining(" "));
   }
 
   static String recordNote() {

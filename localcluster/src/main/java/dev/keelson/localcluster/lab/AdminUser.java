@@ -17,17 +17,17 @@ final class AdminUser {
 
   /** Leaves objects that exist as they are. */
   static void create(ApiClient client) {
-    client.createIfAbsent(ServiceAccount.TYPE, NAMESPACE, ServiceAccount.empty().setMetadata(named()));
-    var binding = ClusterRoleBinding.empty().setMetadata(named());
+    client.createIfAbsent(ServiceAccount.TYPE, NAMESPACE, ServiceAccount.empty().setMetadata(newMetadata()));
+    var binding = ClusterRoleBinding.empty().setMetadata(newMetadata());
     binding.editRoleRef().setApiGroup(ClusterRole.TYPE.group()).setKind("ClusterRole").setName("cluster-admin");
     binding.editSubjects().add(Subject.empty().setKind("ServiceAccount").setNamespace(NAMESPACE).setName(NAME));
     client.createIfAbsent(ClusterRoleBinding.TYPE, "", binding);
-    var token = Secret.empty().setMetadata(named()).setType("kubernetes.io/service-account-token");
+    var token = Secret.empty().setMetadata(newMetadata()).setType("kubernetes.io/service-account-token");
     token.editMetadata().editAnnotations().put("kubernetes.io/service-account.name", NAME);
     client.createIfAbsent(Secret.TYPE, NAMESPACE, token);
   }
 
-  private static ObjectMeta named() {
+  private static ObjectMeta newMetadata() {
     return ObjectMeta.empty().setName(NAME);
   }
 }

@@ -67,7 +67,7 @@ public final class LabCommand implements Callable<Integer> {
       throw new UserError("--nodes and --egress have no effect with --no-start: give them to \"minikube start\"");
     }
     var kubectl = KubectlCommand.find(System.getenv());
-    var directory = Directories.toChange(option.given());
+    var directory = Directories.forWriting(option.given());
     var terminal = requireNonNull(spec).commandLine().getErr();
     var cluster = LocalCluster.find(Optional.of(directory));
     if (!noStart) {
@@ -76,10 +76,10 @@ public final class LabCommand implements Callable<Integer> {
       LabKubeconfig.write(cluster.get().layout());
     }
     if (command.isEmpty()) {
-      welcome(terminal, kubectl.isPresent());
+      printWelcome(terminal, kubectl.isPresent());
     }
     terminal.flush();
-    Exec.become(new LabShell(LocalCluster.home(), directory, kubectl).commandLine(System.getenv(), command));
+    Exec.replaceProcess(new LabShell(LocalCluster.home(), directory, kubectl).commandLine(System.getenv(), command));
     return 1;
   }
 
@@ -95,7 +95,7 @@ public final class LabCommand implements Callable<Integer> {
     return dashes < 0 ? List.of() : typed.originalArgs().subList(dashes + 1, typed.originalArgs().size());
   }
 
-  private static void welcome(PrintWriter terminal, boolean hasKubectl) {
+  private static void printWelcome(PrintWriter terminal, boolean hasKubectl) {
     terminal.println("""
 
         In this shell, minikube and kubectl use the local cluster and accept the commands of older tutorials.

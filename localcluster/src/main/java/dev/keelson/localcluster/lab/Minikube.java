@@ -160,7 +160,7 @@ public final class Minikube implements Runnable {
       throw new UserError("the search page of logging has no address of its own: run \"kubectl -n keelson-logging"
           + " port-forward deploy/store 8080\", and open http://localhost:8080");
     }
-    var service = addon.equals(MONITORING) ? find("keelson-" + MONITORING, "prometheus") : named(addon);
+    var service = addon.equals(MONITORING) ? find("keelson-" + MONITORING, "prometheus") : findInAnyNamespace(addon);
     var found = service.orElseThrow(() -> new UserError("there is no Service for \"" + addon
         + "\": enable the add-on first; \"minikube addons list\" shows the names"));
     if (addon.equals(MONITORING)) {
@@ -173,13 +173,13 @@ public final class Minikube implements Runnable {
   @Command(name = "dashboard", description = "Prints a one-time link to the web console (keelson console), or the URL"
       + " of the Kubernetes dashboard if you have installed it.")
   int dashboard(@Mixin UrlFlag url) throws IOException {
-    var installed = named(DASHBOARD);
+    var installed = findInAnyNamespace(DASHBOARD);
     if (installed.isEmpty()) {
       var where = "--dir=" + cluster().directory();
       return keelson.applyAsInt(url.isBare ? List.of("console", where, "--url") : List.of("console", where));
     }
     printUrls(installed.get(), false);
-    url.explain(err());
+    url.printHint(err());
     return 0;
   }
 
@@ -201,7 +201,7 @@ public final class Minikube implements Runnable {
     printUrls(find(wanted, name)
         .orElseThrow(() -> new UserError("there is no Service \"" + name + "\" in the namespace " + wanted
             + ": \"minikube service list\" shows all, and -n selects a namespace")), https);
-    url.explain(err());
+    url.printHint(err());
   }
 
   private Optional<Service> find(String namespace, String name) throws IOException {
@@ -210,7 +210,7 @@ public final class Minikube implements Runnable {
         .findFirst();
   }
 
-  private Optional<Service> named(String name) throws IOException {
+  private Optional<Service> findInAnyNamespace(String name) throws IOException {
     return new ClusterApi(cluster()).list(Service.TYPE).stream()
         .filter(service -> service.name().equals(name)).findFirst();
   }
@@ -256,7 +256,7 @@ public final class Minikube implements Runnable {
     private boolean isBare;
 
     /** minikube would start a browser, which should not run as root. */
-    void explain(PrintWriter terminal) {
+    void printHint(PrintWriter terminal) {
       if (!isBare) {
         terminal.println("Open this address in a browser on this machine.");
       }

@@ -30,7 +30,7 @@ final class StartFlags {
   }
 
   /** The arguments of {@code keelson up}. The cluster remembers all other settings. */
-  List<String> forUp(Path directory) {
+  List<String> upArguments(Path directory) {
     var flags = new ArrayList<>(List.of(
         "--dir=" + directory, "--proxy-mode=iptables", "--classic-names=true", "--list-removed-versions=true"));
     if (nodes != null) {
@@ -51,7 +51,7 @@ final class StartFlags {
       throw new UserError("the cluster in " + directory + " has only hollow nodes, which run no containers: switch to"
           + " real ones with \"sudo keelson up --hollow=0\", or choose another directory with --dir");
     }
-    var up = CommandLine.populateCommand(new UpCommand(), forUp(directory).toArray(String[]::new));
+    var up = CommandLine.populateCommand(new UpCommand(), upArguments(directory).toArray(String[]::new));
     LabKubeconfig.write(up.startWithoutContext(progress));
     new ClusterApi(LocalCluster.find(Optional.of(directory)).orElseThrow()).createAdminUser();
   }

@@ -8,7 +8,8 @@ public final class Account {
   private Account() {}
 
   public static boolean isRoot() {
-    return Pattern.compile("(?m)^Uid:\\s+\\d+\\s+0\\s").matcher(Processes.text(Path.of("/proc/self/status"))).find();
+    return Pattern.compile("(?m)^Uid:\\s+\\d+\\s+0\\s").matcher(Processes.readOrEmpty(Path.of("/proc/self/status")))
+        .find();
   }
 
   /** Returns $HOME, as the shell and kubectl do. Java's {@code user.home} ignores that variable. */

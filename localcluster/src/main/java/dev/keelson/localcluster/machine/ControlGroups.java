@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  */
 final class ControlGroups {
   private static final Path ROOT = Path.of("/sys/fs/cgroup");
-  private static final Duration REMOVAL_MAX = Duration.ofMinutes(1);
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final Duration REMOVAL_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private ControlGroups() {}
 
@@ -28,11 +28,11 @@ final class ControlGroups {
   }
 
   /** The directories of a group, one for each hierarchy. */
-  static List<Path> places(String group) {
+  static List<Path> directories(String group) {
     if (isUnified()) {
       return List.of(ROOT.resolve(group));
     }
-    return Processes.text(Path.of("/proc/self/cgroup")).lines().map(line -> line.split(":", -1)[1])
+    return Processes.readOrEmpty(Path.of("/proc/self/cgroup")).lines().map(line -> line.split(":", -1)[1])
         .map(controllers -> ROOT.resolve(controllers.isEmpty() ? "unified" : controllers.replace("name=", "")))
         .filter(hierarchy -> Files.exists(hierarchy.resolve("cgroup.procs")))
         .map(hierarchy -> hierarchy.resolve(group)).toList();
@@ -42,14 +42,14 @@ final class ControlGroups {
     try {
       if (isUnified()) {
         Files.writeString(ROOT.resolve("cgroup.subtree_control"),
-            Processes.text(ROOT.resolve("cgroup.controllers")).replaceAll("\\w+", "+$0"));
+            Processes.readOrEmpty(ROOT.resolve("cgroup.controllers")).replaceAll("\\w+", "+$0"));
       }
-      for (var directory : places(group)) {
+      for (var directory : directories(group)) {
         Files.createDirectories(directory);
         // In version 1, a group takes no process while these are empty.
         for (var file : isUnified() ? List.<String>of() : List.of("cpuset.cpus", "cpuset.mems")) {
           if (Files.exists(directory.resolveSibling(file))) {
-            Files.writeString(directory.resolve(file), Processes.text(directory.resolveSibling(file)));
+            Files.writeString(directory.resolve(file), Processes.readOrEmpty(directory.resolveSibling(file)));
           }
         }
       }
@@ -66,15 +66,16 @@ final class ControlGroups {
    * processes that it sees into a child group. This moves the node's parent process, which is outside its PID
    * namespace.
    */
-  static void moveAside(String group, long pid) throws IOException {
-    var aside = Files.createDirectories(ROOT.resolve(group).resolve("system"));
-    Files.writeString(aside.resolve("cgroup.procs"), Long.toString(pid));
+  static void moveToChildGroup(String group, long pid) throws IOException {
+    var child = Files.createDirectories(ROOT.resolve(group).resolve("system"));
+    Files.writeString(child.resolve("cgroup.procs"), Long.toString(pid));
   }
 
   /** Kills what is still in a group, and removes it. */
   static void remove(String group) throws InterruptedException {
-    var places = places(group);
-    if (!Wait.atMost(REMOVAL_MAX).every(PAUSE).until(() -> places.stream().allMatch(ControlGroups::tryRemove))) {
+    var directories = directories(group);
+    if (!Wait.atMost(REMOVAL_TIMEOUT).every(POLL_INTERVAL)
+        .until(() -> directories.stream().allMatch(ControlGroups::tryRemove))) {
       throw new UserError("the cgroup " + group + " has processes that cannot be killed, which usually wait for a"
           + " disk or a network file system: run this command again when they have exited");
     }
@@ -84,7 +85,7 @@ final class ControlGroups {
     try (var tree = Files.exists(top) ? Files.walk(top) : Stream.<Path>empty()) {
       var groups = tree.filter(Files::isDirectory).sorted(Comparator.reverseOrder()).toList();
       // Processes of other PID namespaces are listed as 0.
-      groups.stream().flatMap(each -> Processes.text(each.resolve("cgroup.procs")).lines()).map(Long::parseLong)
+      groups.stream().flatMap(each -> Processes.readOrEmpty(each.resolve("cgroup.procs")).lines()).map(Long::parseLong)
           .filter(pid -> pid > 0).flatMap(pid -> ProcessHandle.of(pid).stream())
           .forEach(ProcessHandle::destroyForcibly);
       for (var each : groups) {

@@ -20,7 +20,7 @@ public final class Exec {
 
   /** Does not return. The first word is an absolute path. */
   @SuppressWarnings("restricted") // the launcher enables native access
-  public static void become(List<String> command) {
+  public static void replaceProcess(List<String> command) {
     var linker = Linker.nativeLinker();
     var execv = linker.downcallHandle(linker.defaultLookup().findOrThrow("execv"),
         FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS));

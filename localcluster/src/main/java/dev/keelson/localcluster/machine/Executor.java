@@ -6,7 +6,7 @@ import dev.keelson.base.file.AtomicFile;
 import dev.keelson.base.worker.Wait;
 import dev.keelson.images.sample.SampleImages;
 import dev.keelson.localcluster.plan.Layout;
-import dev.keelson.localcluster.plan.Running;
+import dev.keelson.localcluster.plan.ObservedState;
 import dev.keelson.localcluster.plan.Step;
 import java.io.File;
 import java.io.IOException;
@@ -24,17 +24,17 @@ import java.util.stream.Stream;
 
 /** Executes the steps of a plan, in order. Only the command's thread uses it. */
 public final class Executor {
-  private static final Duration STOP_MAX = Duration.ofSeconds(10);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
   /** More than an agent takes at most to stop its pods and exit. */
-  private static final Duration NODE_STOP_MAX = Duration.ofSeconds(80);
-  private static final Duration START_MAX = Duration.ofMinutes(1);
-  private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final Duration NODE_STOP_TIMEOUT = Duration.ofSeconds(80);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   /**
    * The process joins its groups and writes its pid file itself, so that it is found even if this command is killed
    * right after the fork.
    */
-  private static final String STARTER = """
+  private static final String START_SCRIPT = """
       pid_file=$1
       shift
       while [ "$1" != -- ]; do echo $$ >"$1/cgroup.procs"; shift; done
@@ -67,7 +67,7 @@ public final class Executor {
 
   private void execute(Step step) throws IOException, InterruptedException {
     switch (step) {
-      case Step.Say(var text) -> say(text);
+      case Step.Print(var text) -> print(text);
       case Step.Run run -> run(run);
       case Step.Write write -> write(write);
       case Step.Delete(var paths) -> run(new Step.Run(
@@ -76,12 +76,12 @@ public final class Executor {
       case Step.Stop(var processes) -> stop(processes);
       case Step.CreateGroup(var name) -> ControlGroups.create(name);
       case Step.RemoveGroup(var name) -> ControlGroups.remove(name);
-      case Step.ClearGroup(var node) -> clearGroup(node);
+      case Step.VacateCgroup(var node) -> clearGroup(node);
       case Step.BuildImages(var storage) -> buildImages(storage);
     }
   }
 
-  public void say(String text) {
+  public void print(String text) {
     progress.println(text);
     progress.flush();
   }
@@ -108,7 +108,7 @@ public final class Executor {
   private void write(Step.Write write) throws IOException {
     var file = write.file();
     createDirectories(file.resolveSibling(""));
-    AtomicFile.at(file).withDraft(".draft").withMode(write.permissions()).write(write.text());
+    AtomicFile.at(file).withTempName(".draft").withMode(write.permissions()).write(write.text());
   }
 
   /** Creates them with mode 755 whatever the umask, so other accounts can read the settings. */
@@ -121,8 +121,9 @@ public final class Executor {
   }
 
   private void start(Step.Start start) throws IOException {
-    var command = new ArrayList<>(List.of("sh", "-ec", STARTER, "start", layout.pidFile(start.process()).toString()));
-    start.group().map(ControlGroups::places).orElse(List.of()).forEach(place -> command.add(place.toString()));
+    var command =
+        new ArrayList<>(List.of("sh", "-ec", START_SCRIPT, "start", layout.pidFile(start.process()).toString()));
+    start.group().map(ControlGroups::directories).orElse(List.of()).forEach(cgroup -> command.add(cgroup.toString()));
     command.add("--");
     command.addAll(start.command());
     var builder = Programs.builder(command).directory(start.directory().toFile());
@@ -134,20 +135,22 @@ public final class Executor {
   /** Sends SIGTERM, and SIGKILL after a timeout. For a node, the target is its init process, which stops the rest. */
   private void stop(List<String> processes) throws InterruptedException {
     var handles = processes.stream()
-        .map(name -> Running.NODES.contains(name) ? Processes.init(layout, name) : Processes.find(layout, name))
+        .map(name -> ObservedState.NODES.contains(name) ? Processes.initPid(layout, name)
+            : Processes.find(layout, name))
         .flatMap(pid -> pid.stream().boxed()).flatMap(pid -> ProcessHandle.of(pid).stream()).toList();
     for (var handle : handles) {
       if (!handle.destroy() && handle.isAlive()) {
         throw new UserError("process " + handle.pid() + " belongs to another account: run this command with sudo");
       }
     }
-    var limit = Running.NODES.containsAll(processes) ? NODE_STOP_MAX : STOP_MAX;
-    if (!Wait.atMost(limit).every(PAUSE).until(() -> handles.stream().allMatch(Processes::hasExited))) {
+    var limit = ObservedState.NODES.containsAll(processes) ? NODE_STOP_TIMEOUT : STOP_TIMEOUT;
+    if (!Wait.atMost(limit).every(POLL_INTERVAL).until(() -> handles.stream().allMatch(Processes::hasExited))) {
       handles.stream().filter(handle -> !Processes.hasExited(handle)).forEach(handle -> {
-        say("process " + handle.pid() + " did not exit within " + limit.toSeconds() + " s: killing it");
+        print("process " + handle.pid() + " did not exit within " + limit.toSeconds() + " s: killing it");
         handle.destroyForcibly();
       });
-      var _ = Wait.atMost(STOP_MAX).every(PAUSE).until(() -> handles.stream().allMatch(Processes::hasExited));
+      var _ = Wait.atMost(STOP_TIMEOUT).every(POLL_INTERVAL)
+          .until(() -> handles.stream().allMatch(Processes::hasExited));
     }
   }
 
@@ -156,18 +159,18 @@ public final class Executor {
     if (!ControlGroups.isUnified()) {
       return;
     }
-    var _ = Wait.atMost(START_MAX).every(PAUSE)
-        .until(() -> !isRunning(node) || Processes.init(layout, node).isPresent());
+    var _ = Wait.atMost(START_TIMEOUT).every(POLL_INTERVAL)
+        .until(() -> !isRunning(node) || Processes.initPid(layout, node).isPresent());
     var pid = Processes.find(layout, node);
     if (pid.isPresent()) {
-      ControlGroups.moveAside(layout.name(node), pid.getAsLong());
+      ControlGroups.moveToChildGroup(layout.name(node), pid.getAsLong());
     }
   }
 
   private void buildImages(Path storage) throws IOException {
-    if (!SampleImages.isMade(storage)) {
-      say("building sample images from this machine's programs ...");
-      SampleImages.make(storage);
+    if (!SampleImages.isBuilt(storage)) {
+      print("building sample images from this machine's programs ...");
+      SampleImages.buildAll(storage);
     }
   }
 }

@@ -20,7 +20,7 @@ public final class Processes {
   }
 
   /** Returns the host PID of a node's init process, which is the child of the process in the pid file. */
-  public static OptionalLong init(Layout layout, String node) {
+  public static OptionalLong initPid(Layout layout, String node) {
     var pid = find(layout, node);
     return pid.isEmpty() ? pid : firstNumber(Path.of("/proc/%1$s/task/%1$s/children".formatted(pid.getAsLong())));
   }
@@ -31,16 +31,16 @@ public final class Processes {
 
   /** Each word is followed by a space. Empty if the process has exited, even if it is a zombie. */
   private static String commandLine(long pid) {
-    return text(Path.of("/proc/" + pid + "/cmdline")).replace('\0', ' ');
+    return readOrEmpty(Path.of("/proc/" + pid + "/cmdline")).replace('\0', ' ');
   }
 
   private static OptionalLong firstNumber(Path file) {
-    var word = text(file).strip().replaceFirst("(?s)\\s.*", "");
+    var word = readOrEmpty(file).strip().replaceFirst("(?s)\\s.*", "");
     return word.matches("\\d{1,9}") ? OptionalLong.of(Long.parseLong(word)) : OptionalLong.empty();
   }
 
   /** Empty if the file cannot be read: files in /proc and /sys vanish with their process or group. */
-  static String text(Path file) {
+  static String readOrEmpty(Path file) {
     try {
       return new String(Files.readAllBytes(file), UTF_8);
     } catch (IOException _) {

@@ -24,14 +24,14 @@ public final class SavedSettings {
       if (!exist(directory)) {
         return Optional.empty();
       }
-      return Optional.of(Settings.parse(Files.exists(file) ? TextFile.read(file) : ofScripts(directory)));
+      return Optional.of(Settings.parse(Files.exists(file) ? TextFile.read(file) : readLegacyFiles(directory)));
     } catch (IOException invalid) {
       throw new UserError(invalid.getMessage() + "; correct or delete that file", invalid);
     }
   }
 
   /** The shell scripts of earlier versions saved two settings, each in a file; the network only with nodes. */
-  private static TextFile ofScripts(Path directory) throws IOException {
+  private static TextFile readLegacyFiles(Path directory) throws IOException {
     var text = new StringBuilder(Setting.CONTAINERS.key() + "=" + Files.exists(directory.resolve("network")) + "\n");
     for (var setting : new Setting[] {Setting.PORT_BASE, Setting.NETWORK}) {
       text.append(setting.key()).append('=').append(TextFile.textIfExists(directory.resolve(setting.key())).strip())

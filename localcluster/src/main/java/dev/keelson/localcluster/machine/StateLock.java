@@ -27,22 +27,22 @@ public final class StateLock implements AutoCloseable {
   }
 
   /** Creates the directory if necessary, and waits for another command that holds the lock. */
-  public static StateLock take(Path directory, Runnable onWait) {
+  public static StateLock acquire(Path directory, Runnable onWait) {
     try {
       while (true) {
-        var lock = tryTake(directory, onWait);
+        var lock = tryAcquire(directory, onWait);
         if (lock != null) {
           return lock;
         }
       }
     } catch (IOException refused) {
       throw new UserError(refused instanceof FileSystemException known
-          ? "cannot use " + directory + ": " + Causes.ofFile(known) : Causes.of(refused), refused);
+          ? "cannot use " + directory + ": " + Causes.describeFileError(known) : Causes.of(refused), refused);
     }
   }
 
   /** Returns null if the previous holder has deleted the file, because a lock on a deleted file excludes nobody. */
-  private static @Nullable StateLock tryTake(Path directory, Runnable onWait) throws IOException {
+  private static @Nullable StateLock tryAcquire(Path directory, Runnable onWait) throws IOException {
     var file = directory.resolve(".lock");
     boolean isNew = !Files.exists(directory);
     Executor.createDirectories(directory);
@@ -59,7 +59,7 @@ public final class StateLock implements AutoCloseable {
   }
 
   /** Makes {@link #close} remove the directory if it is empty, as it does for a directory that the lock created. */
-  public void removeDirectory() {
+  public void removeDirectoryOnClose() {
     removesDirectory = true;
   }
 

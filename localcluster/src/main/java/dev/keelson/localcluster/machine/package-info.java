@@ -1,5 +1,5 @@
 /**
- * {@link dev.keelson.localcluster.machine.Observer} inspects the machine, and
+ * {@link dev.keelson.localcluster.machine.HostInspector} inspects the machine, and
  * {@link dev.keelson.localcluster.machine.Executor} executes the steps of a plan on it. The command's thread owns all
  * state.
  *

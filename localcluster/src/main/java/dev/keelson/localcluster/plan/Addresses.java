@@ -30,11 +30,11 @@ public record Addresses(String prefix, int length, String pods, String services)
     return prefix + (11 + index);
   }
 
-  String nodes() {
+  String nodeCidr() {
     return prefix + "0/" + length;
   }
 
-  String balancers() {
+  String loadBalancerRange() {
     return prefix + "200-" + prefix + "250";
   }
 

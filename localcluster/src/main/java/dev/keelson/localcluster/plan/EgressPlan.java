@@ -14,7 +14,7 @@ public final class EgressPlan {
    * An empty table, which records that forwarding was off. Unlike a file, it lasts as long as the kernel's setting, and
    * all local clusters in a network namespace share it.
    */
-  private static final String WAS_OFF = "keelson-local-forwarding-was-off";
+  private static final String WAS_OFF_TABLE = "keelson-local-forwarding-was-off";
 
   /** The number of name servers that a resolver reads from resolv.conf. */
   private static final int SERVERS_MAX = 3;
@@ -41,14 +41,14 @@ public final class EgressPlan {
             ip saddr %3$s oifname != { lo, %2$s } masquerade
           }
         }
-        """.formatted(table(layout), layout.name(), layout.ipv4().nodes())
-        + (firewall.forwards() ? "" : "add table ip " + WAS_OFF + "\n")));
+        """.formatted(table(layout), layout.name(), layout.ipv4().nodeCidr())
+        + (firewall.forwards() ? "" : "add table ip " + WAS_OFF_TABLE + "\n")));
     if (!firewall.forwards()) {
-      steps.add(NetworkPlan.kernel("net/ipv4/ip_forward", 1));
+      steps.add(NetworkPlan.sysctl("net/ipv4/ip_forward", 1));
     }
     // Docker and ufw set this policy, and no rule in another table overrides a drop.
     if (firewall.forwardRules().contains("-P FORWARD DROP")) {
-      accepts(layout).filter(rule -> !firewall.forwardRules().contains("-A " + rule))
+      acceptRules(layout).filter(rule -> !firewall.forwardRules().contains("-A " + rule))
           .forEach(rule -> steps.add(iptables("-I " + rule)));
     }
     return steps;
@@ -57,14 +57,14 @@ public final class EgressPlan {
   /** Deletes the cluster's table last, so that the next command completes a removal that was killed. */
   static List<Step> remove(Layout layout, Firewall firewall) {
     var steps = new ArrayList<Step>();
-    accepts(layout).filter(rule -> firewall.forwardRules().contains("-A " + rule))
+    acceptRules(layout).filter(rule -> firewall.forwardRules().contains("-A " + rule))
         .forEach(rule -> steps.add(iptables("-D " + rule)));
     if (!firewall.tables().contains(table(layout))) {
       return steps;
     }
     if (isLastUser(firewall)) {
-      steps.add(NetworkPlan.kernel("net/ipv4/ip_forward", 0));
-      steps.add(NetworkPlan.nft("delete table ip " + WAS_OFF + "\n"));
+      steps.add(NetworkPlan.sysctl("net/ipv4/ip_forward", 0));
+      steps.add(NetworkPlan.nft("delete table ip " + WAS_OFF_TABLE + "\n"));
     }
     steps.add(NetworkPlan.nft("delete table ip " + table(layout) + "\n"));
     return steps;
@@ -72,11 +72,11 @@ public final class EgressPlan {
 
   /** Whether forwarding can be disabled: it was off before, and no other cluster or agent on the machine needs it. */
   private static boolean isLastUser(Firewall firewall) {
-    return firewall.tables().contains(WAS_OFF) && !firewall.tables().contains("keelson-network")
+    return firewall.tables().contains(WAS_OFF_TABLE) && !firewall.tables().contains("keelson-network")
         && firewall.tables().stream().filter(name -> name.startsWith(TABLE_PREFIX)).count() == 1;
   }
 
-  private static Stream<String> accepts(Layout layout) {
+  private static Stream<String> acceptRules(Layout layout) {
     return Stream.of("-i", "-o").map(direction -> "FORWARD " + direction + " " + layout.name() + " -j ACCEPT");
   }
 

@@ -8,7 +8,7 @@ import java.util.Set;
 /**
  * The machine that a local cluster runs on.
  *
- * @param programs the installed ones among {@link Obstacles#programs}
+ * @param programs the installed ones among {@link Prerequisites#programs}
  */
 public record Host(
     boolean isRoot, boolean allowsNamespaces, Set<String> programs, Product product, Network network,

@@ -62,7 +62,7 @@ public record Layout(Path directory, Settings settings) {
   }
 
   /** The name of the process that holds a member: its node, if it has one. */
-  public String holder(int index) {
+  public String processName(int index) {
     return hasContainers() ? node(index) : member(index);
   }
 

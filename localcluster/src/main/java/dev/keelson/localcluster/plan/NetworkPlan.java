@@ -18,16 +18,16 @@ final class NetworkPlan {
     var steps = new ArrayList<Step>();
     steps.add(ip("netns add " + hub, "link add " + layout.name() + " type veth peer name machine netns " + hub,
         "addr add " + ipv4.machine() + "/24 dev " + layout.name(), "link set " + layout.name() + " up"));
-    steps.add(in(hub, ip("link set lo up", "link add bridge type bridge", "link set bridge address " + mac(1),
+    steps.add(inNamespace(hub, ip("link set lo up", "link add bridge type bridge", "link set bridge address " + mac(1),
         "link set machine master bridge up", "addr add " + ipv4.hub() + "/24 dev bridge", "link set bridge up",
         layout.settings().is(Setting.EGRESS) ? "route add default via " + ipv4.machine()
             : "route add unreachable default",
         // The machine would send these back to the nodes.
         "route add unreachable " + ipv4.pods(), "route add unreachable " + ipv4.services())));
-    steps.add(in(hub, kernel("net/ipv4/ip_forward", 1)));
+    steps.add(inNamespace(hub, sysctl("net/ipv4/ip_forward", 1)));
     if (hasIpv6) {
-      steps.add(in(hub, ip("addr add " + ipv6.hub() + "/64 dev bridge nodad", "route add unreachable ::/0")));
-      steps.add(in(hub, kernel("net/ipv6/conf/all/forwarding", 1)));
+      steps.add(inNamespace(hub, ip("addr add " + ipv6.hub() + "/64 dev bridge nodad", "route add unreachable ::/0")));
+      steps.add(inNamespace(hub, sysctl("net/ipv6/conf/all/forwarding", 1)));
       steps.add(ip("addr add " + ipv6.machine() + "/64 dev " + layout.name() + " nodad").optional());
     }
     return steps;
@@ -45,8 +45,9 @@ final class NetworkPlan {
     }
     return List.of(
         ip("netns add " + name, "link add " + node + " netns " + hub + " type veth peer name eth0 netns " + name),
-        in(hub, ip("link set " + node + " master bridge up")), in(name, ip(inside.toArray(String[]::new))),
-        in(name, nft(storeRules(layout) + machineRules(layout, hasIpv6))));
+        inNamespace(hub, ip("link set " + node + " master bridge up")),
+        inNamespace(name, ip(inside.toArray(String[]::new))),
+        inNamespace(name, nft(storeRules(layout) + machineRules(layout, hasIpv6))));
   }
 
   /**
@@ -60,7 +61,7 @@ final class NetworkPlan {
   /** Deletes the link explicitly, because lingering sockets keep a namespace alive. After a kill it may be missing. */
   static List<Step> removeNode(Layout layout, int index) {
     var node = Layout.node(index);
-    return List.of(in(layout.name(Layout.HUB), ip("link delete " + node).optional()),
+    return List.of(inNamespace(layout.name(Layout.HUB), ip("link delete " + node).optional()),
         ip("netns delete " + layout.name(node)));
   }
 
@@ -81,7 +82,7 @@ final class NetworkPlan {
             ip daddr { %2$s } tcp dport 2379 reject with tcp reset
           }
         }
-        """.formatted(layout.ipv4().machine(), Services.list(layout.indexes(), layout.ipv4()::node));
+        """.formatted(layout.ipv4().machine(), LaunchCommands.commaList(layout.indexes(), layout.ipv4()::node));
   }
 
   /**
@@ -119,7 +120,7 @@ final class NetworkPlan {
   }
 
   /** Deletes the link and the namespaces. The kernel removes the routes with the link. */
-  static List<Step> remove(Layout layout, Running running) {
+  static List<Step> remove(Layout layout, ObservedState running) {
     var commands = Stream.concat(running.hasLink() ? Stream.of("link delete " + layout.name()) : Stream.empty(),
         running.namespaces().stream().sorted().map(part -> "netns delete " + layout.name(part)));
     return commands.<Step>map(NetworkPlan::ip).toList();
@@ -133,15 +134,15 @@ final class NetworkPlan {
     return Run.of("nft", "-f", "-").withInput(rules);
   }
 
-  static Run kernel(String parameter, int value) {
+  static Run sysctl(String parameter, int value) {
     return Run.of("sh", "-c", "echo " + value + " >/proc/sys/" + parameter);
   }
 
-  private static Run in(String namespace, Run run) {
-    return new Run(in(namespace, run.command()), run.input(), run.mayFail());
+  private static Run inNamespace(String namespace, Run run) {
+    return new Run(inNamespace(namespace, run.command()), run.input(), run.mayFail());
   }
 
-  static List<String> in(String namespace, List<String> command) {
+  static List<String> inNamespace(String namespace, List<String> command) {
     return Stream.concat(Stream.of("nsenter", "--net=/run/netns/" + namespace), command.stream()).toList();
   }
 }

@@ -1,6 +1,6 @@
 package dev.keelson.localcluster.plan;
 
-import static dev.keelson.localcluster.plan.Scripts.word;
+import static dev.keelson.localcluster.plan.Scripts.quote;
 
 import dev.keelson.images.product.TutorialEtcdImage;
 import dev.keelson.localcluster.plan.Step.Write;
@@ -22,7 +22,7 @@ final class NodePrograms {
         #!/bin/sh
         export CONTAINER_RUNTIME_ENDPOINT=unix:///run/keelson/containerd/containerd.sock
         exec %s crictl "$@"
-        """.formatted(word(host.product().program()));
+        """.formatted(quote(host.product().program()));
   }
 
   /** The daemon pulls as the agent's containerd does: from the local registry, or else through the proxy. */
@@ -33,8 +33,8 @@ final class NodePrograms {
         #!/bin/sh
         keelson=%s cluster=%s run=%s log=%s
         mirror=%s proxy=%s no_proxy_for=%s etcd_image=%s
-        """.formatted(word(host.product().program()), word(layout.directory()), word(run), word(log), mirror,
-        ipv4.machine() + ":" + layout.proxyPort(), String.join(",", ipv4.nodes(), ipv4.pods(), ipv4.services()),
+        """.formatted(quote(host.product().program()), quote(layout.directory()), quote(run), quote(log), mirror,
+        ipv4.machine() + ":" + layout.proxyPort(), String.join(",", ipv4.nodeCidr(), ipv4.pods(), ipv4.services()),
         TutorialEtcdImage.NAME) + Scripts.text("docker.sh").substring("#!/bin/sh\n".length());
   }
 }

@@ -14,7 +14,7 @@ public final class Scripts {
   private Scripts() {}
 
   /** The command line that runs a command in a node, or a shell if it is empty. */
-  public static List<String> enter(Layout layout, Path home, String node, List<String> command) {
+  public static List<String> enterCommand(Layout layout, Path home, String node, List<String> command) {
     return Stream.concat(Stream.of("/bin/sh", "-c", text("enter.sh"), "enter", layout.directory().toString(),
         layout.name(), home.toString(), node), command.stream()).toList();
   }
@@ -28,7 +28,7 @@ public final class Scripts {
   }
 
   /** Quotes a word for the shell, if it needs quotes. */
-  public static String word(Object value) {
+  public static String quote(Object value) {
     var text = value.toString();
     return text.matches("[\\w@%+=:,./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }

@@ -1,7 +1,7 @@
 package dev.keelson.localcluster.plan;
 
 import dev.keelson.orchestrator.object.ClusterNetwork;
-import dev.keelson.orchestrator.value.OptionalPart;
+import dev.keelson.orchestrator.value.OptionalComponent;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -21,9 +21,12 @@ public enum Setting {
   POD_NETWORK("auto", "", mode -> ClusterNetwork.Mode.parse(mode).isPresent(), ClusterNetwork.Mode.CHOICES),
   DISABLE_NETWORK_POLICY("false", "", matches("true|false"), "true or false"),
   DISABLE_KUBE_PROXY("false", "", matches("true|false"), "true or false"),
-  DISABLE("", "", parts -> Stream.of(parts.split(",", -1)).allMatch(part -> OptionalPart.parse(part).isPresent()),
-      OptionalPart.CHOICES + ", separated by commas"),
-  /** The default is that of clusters that were created without this setting; {@link Changes} sets it for new ones. */
+  DISABLE("", "", parts -> Stream.of(parts.split(",", -1)).allMatch(part -> OptionalComponent.parse(part).isPresent()),
+      OptionalComponent.CHOICES + ", separated by commas"),
+  /**
+   * The default is that of clusters that were created without this setting; {@link SettingsMerger} sets it for new
+   * ones.
+   */
   FAILOVER("kubernetes", "", matches("fast|kubernetes"), "fast or kubernetes"),
   /** Its default is like that of {@link #FAILOVER}. */
   REBALANCE("false", "", matches("true|false"), "true or false"),

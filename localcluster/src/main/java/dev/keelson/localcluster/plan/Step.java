@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** One action of a plan. */
 public sealed interface Step {
-  record Say(String text) implements Step {}
+  record Print(String text) implements Step {}
 
   /**
    * Runs a program and waits for it.
@@ -81,7 +81,7 @@ public sealed interface Step {
   record RemoveGroup(String name) implements Step {}
 
   /** With cgroup v2, moves the parent of a node's init process out of the node's top cgroup. */
-  record ClearGroup(String node) implements Step {}
+  record VacateCgroup(String node) implements Step {}
 
   /** Builds the sample images, unless they are current. */
   record BuildImages(Path storage) implements Step {}

@@ -13,7 +13,7 @@ import dev.keelson.images.oci.Blob;
 import dev.keelson.images.oci.Image;
 import dev.keelson.images.oci.ImageName;
 import dev.keelson.images.oci.Json;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.files.FileCatalog;
@@ -47,16 +47,16 @@ final class ClusterImagesTest {
   /** A server without nodes, for files of one piece. */
   private final class Server implements Transport {
     @Override
-    public Answer send(Request request) {
+    public Response send(Request request) {
       var path = request.target().replaceFirst("\\?.*", "");
       if (path.startsWith(FileClient.PATH)) {
         var content = files.computeIfAbsent(path, _ -> request.body());
-        return new Answer(isFull ? 503 : 200, request.method().equals("GET") ? content : "[]".getBytes(UTF_8));
+        return new Response(isFull ? 503 : 200, request.method().equals("GET") ? content : "[]".getBytes(UTF_8));
       }
       if (!request.method().equals("GET")) {
         merge(request.body());
       }
-      return new Answer(200, catalog.tree());
+      return new Response(200, catalog.tree());
     }
 
     private void merge(byte[] patch) {
@@ -69,7 +69,7 @@ final class ClusterImagesTest {
     }
 
     @Override
-    public Flow open(Request request) {
+    public StreamingResponse open(Request request) {
       throw new AssertionError(request.target());
     }
   }
@@ -81,7 +81,7 @@ final class ClusterImagesTest {
   private void load(String... architectures) throws Exception {
     var archives = new ArrayList<String>();
     for (var architecture : architectures) {
-      try (var scratch = Scratch.temporary()) {
+      try (var scratch = ScratchDirectory.temporary()) {
         var config = Json.object().put("os", "linux").put("architecture", architecture);
         config.putObject("rootfs");
         var image = Image.of(scratch.write(Blob.CONFIG, Json.bytes(config)), List.of(), scratch);
@@ -102,7 +102,7 @@ final class ClusterImagesTest {
     load("arm64");
     assertEquals(Set.of("image/amd64/" + APP, "image/arm64/" + APP), entries());
     cluster().list();
-    try (var scratch = Scratch.temporary()) {
+    try (var scratch = ScratchDirectory.temporary()) {
       ArchiveWriter.write(cluster().fetch(List.of(APP), scratch), directory.resolve("saved"));
     }
     assertEquals(-1, Files.mismatch(directory.resolve(Product.architecture()), directory.resolve("saved")));

@@ -12,7 +12,7 @@ import dev.keelson.images.build.ImageSettings;
 import dev.keelson.images.build.RootDirectory;
 import dev.keelson.images.oci.ImageName;
 import dev.keelson.images.oci.Json;
-import dev.keelson.images.oci.Scratch;
+import dev.keelson.images.oci.ScratchDirectory;
 import dev.keelson.images.registry.RegistryStorage;
 import dev.keelson.localcluster.images.ImageTarget.Mirror;
 import java.io.ByteArrayInputStream;
@@ -51,8 +51,8 @@ final class ImageLoaderTest {
   }
 
   private Path archive(ImageName name, String text) throws IOException {
-    try (var scratch = Scratch.temporary()) {
-      var layer = new RootDirectory().text("/text", RootDirectory.DATA, text).toLayer(scratch);
+    try (var scratch = ScratchDirectory.temporary()) {
+      var layer = new RootDirectory().text("/text", RootDirectory.FILE_MODE, text).toLayer(scratch);
       var file = directory.resolve(text + ".tar");
       ArchiveWriter.write(Map.of(name, new ImageSettings().build(List.of(layer), scratch)), file);
       return file;
@@ -100,7 +100,7 @@ final class ImageLoaderTest {
   }
 
   private void assertSaved(Path expected) throws IOException {
-    try (var scratch = Scratch.temporary()) {
+    try (var scratch = ScratchDirectory.temporary()) {
       ArchiveWriter.write(ImageSaver.collect(List.of(APP), Optional.of(target), scratch, lines::add),
           directory.resolve("saved.tar"));
       assertRefused("neither a loaded image nor a sample",
@@ -202,7 +202,7 @@ final class ImageLoaderTest {
         return length;
       }
     };
-    var progress = new Progress(endless, "a.tar", 150L << 20, lines::add);
+    var progress = new ProgressInputStream(endless, "a.tar", 150L << 20, lines::add);
     var buffer = new byte[1 << 20];
     for (var i = 0; i < 150; i++) {
       assertEquals(buffer.length, progress.read(buffer));

@@ -49,13 +49,15 @@ final class OwnedFileTest {
 
   @Test
   void the_first_file_of_the_variable_gets_the_context() {
-    assertEquals(new OwnedFile(OwnedFile.SELF, Path.of("/a")), UserContext.usual(Map.of("KUBECONFIG", ":/a:/b")));
+    assertEquals(new OwnedFile(OwnedFile.SELF, Path.of("/a")), UserContext.defaultFile(Map.of("KUBECONFIG", ":/a:/b")));
   }
 
   @Test
   void the_caller_of_sudo_gets_it_unless_they_work_in_a_root_shell() {
     assumeTrue(Account.isRoot(), "sudo's variables count only for root");
-    assertEquals(NOBODY, UserContext.usual(Map.of("SUDO_UID", "65534", "SUDO_COMMAND", "/usr/bin/keelson up")).owner());
-    assertEquals(OwnedFile.SELF, UserContext.usual(Map.of("SUDO_UID", "65534", "SUDO_COMMAND", "/bin/bash")).owner());
+    assertEquals(NOBODY, UserContext.defaultFile(Map.of("SUDO_UID", "65534", "SUDO_COMMAND", "/usr/bin/keelson up"))
+        .owner());
+    assertEquals(OwnedFile.SELF, UserContext.defaultFile(Map.of("SUDO_UID", "65534", "SUDO_COMMAND", "/bin/bash"))
+        .owner());
   }
 }

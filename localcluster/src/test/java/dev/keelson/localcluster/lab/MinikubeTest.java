@@ -97,7 +97,7 @@ final class MinikubeTest {
   void start_selects_the_chains_that_tutorials_show() {
     assertEquals(List.of("--dir=/c", "--proxy-mode=iptables", "--classic-names=true", "--list-removed-versions=true",
             "--nodes=1", "--egress=true"),
-        CommandLine.populateCommand(new StartFlags(), "--egress", "-n", "1").forUp(Path.of("/c")));
+        CommandLine.populateCommand(new StartFlags(), "--egress", "-n", "1").upArguments(Path.of("/c")));
   }
 
   @Test

@@ -19,11 +19,11 @@ final class ChangesTest {
   private static final Settings SAVED = new Settings(Map.of(Setting.NETWORK, "172.29", Setting.PROXY_MODE, "iptables",
       Setting.CLASSIC_NAMES, "true", Setting.REGISTRIES, "none"));
 
-  private static Settings apply(Map<Setting, String> given, Running running) {
-    return Changes.apply(Optional.of(SAVED), given, running, KEELSON);
+  private static Settings apply(Map<Setting, String> given, ObservedState running) {
+    return SettingsMerger.apply(Optional.of(SAVED), given, running, KEELSON);
   }
 
-  private static String refusal(Map<Setting, String> given, Running running) {
+  private static String refusal(Map<Setting, String> given, ObservedState running) {
     return String.valueOf(assertThrows(UserError.class, () -> apply(given, running)).getMessage());
   }
 
@@ -34,9 +34,9 @@ final class ChangesTest {
 
   @Test
   void the_variables_of_a_checkout_hold_while_the_cluster_runs() {
-    assertEquals(SAVED, Changes.apply(Optional.of(SAVED), Map.of(), COMPLETE, CHECKOUT));
+    assertEquals(SAVED, SettingsMerger.apply(Optional.of(SAVED), Map.of(), COMPLETE, CHECKOUT));
     assertEquals(new Settings(Map.of(Setting.NETWORK, "172.29")),
-        Changes.apply(Optional.of(SAVED), Map.of(), STOPPED, CHECKOUT));
+        SettingsMerger.apply(Optional.of(SAVED), Map.of(), STOPPED, CHECKOUT));
   }
 
   @Test
@@ -45,26 +45,26 @@ final class ChangesTest {
         "the cluster was created with --nodes=3: use that, or delete the cluster with \"keelson down --wipe\"",
         refusal(Map.of(Setting.NODES, "1"), STOPPED));
     assertTrue(refusal(Map.of(Setting.NETWORK, ""), STOPPED).contains("--network=172.29"));
-    var withBareMembers = new Running(Set.of(), Set.of(), false, Set.of("up.conf", "m1.etcd"));
+    var withBareMembers = new ObservedState(Set.of(), Set.of(), false, Set.of("up.conf", "m1.etcd"));
     assertTrue(refusal(Map.of(Setting.PORT_BASE, "12000"), withBareMembers).contains("--port-base=''"));
   }
 
   @Test
   void only_a_new_cluster_gets_fast_failover_and_keeps_it_until_a_flag_changes_it() {
-    var created = Optional.of(Changes.apply(Optional.empty(), Map.of(), Examples.NOTHING, CHECKOUT));
-    assertEquals("fast", Changes.apply(created, Map.of(), STOPPED, CHECKOUT).get(Setting.FAILOVER));
+    var created = Optional.of(SettingsMerger.apply(Optional.empty(), Map.of(), Examples.NOTHING, CHECKOUT));
+    assertEquals("fast", SettingsMerger.apply(created, Map.of(), STOPPED, CHECKOUT).get(Setting.FAILOVER));
     assertEquals(new Settings(Map.of(Setting.LIST_REMOVED_VERSIONS, "false")),
-        Changes.apply(created, Map.of(Setting.FAILOVER, "kubernetes"), COMPLETE, KEELSON));
+        SettingsMerger.apply(created, Map.of(Setting.FAILOVER, "kubernetes"), COMPLETE, KEELSON));
     assertEquals("kubernetes", apply(Map.of(), STOPPED).get(Setting.FAILOVER));
-    assertEquals("true", Changes.apply(created, Map.of(), STOPPED, CHECKOUT).get(Setting.REBALANCE));
+    assertEquals("true", SettingsMerger.apply(created, Map.of(), STOPPED, CHECKOUT).get(Setting.REBALANCE));
     assertEquals("false", apply(Map.of(Setting.FAILOVER, "fast"), STOPPED).get(Setting.REBALANCE));
     assertTrue(refusal(Map.of(Setting.REBALANCE, "true"), STOPPED).contains("add --failover=fast"));
   }
 
   @Test
   void only_a_new_cluster_hides_removed_versions_by_itself() {
-    var created = Optional.of(Changes.apply(Optional.empty(), Map.of(), Examples.NOTHING, CHECKOUT));
-    assertFalse(Changes.apply(created, Map.of(), STOPPED, CHECKOUT).is(Setting.LIST_REMOVED_VERSIONS));
+    var created = Optional.of(SettingsMerger.apply(Optional.empty(), Map.of(), Examples.NOTHING, CHECKOUT));
+    assertFalse(SettingsMerger.apply(created, Map.of(), STOPPED, CHECKOUT).is(Setting.LIST_REMOVED_VERSIONS));
     assertTrue(apply(Map.of(), STOPPED).is(Setting.LIST_REMOVED_VERSIONS));
   }
 
@@ -85,7 +85,7 @@ final class ChangesTest {
     assertTrue(apply(Map.of(Setting.HOLLOW, "5"), COMPLETE).is(Setting.CONTAINERS));
     var hollow = apply(Map.of(Setting.HOLLOW, "5"), STOPPED);
     assertFalse(hollow.is(Setting.CONTAINERS));
-    assertEquals(SAVED, Changes.apply(Optional.of(hollow), Map.of(Setting.HOLLOW, "0"), STOPPED, KEELSON));
+    assertEquals(SAVED, SettingsMerger.apply(Optional.of(hollow), Map.of(Setting.HOLLOW, "0"), STOPPED, KEELSON));
   }
 
   @Test
@@ -96,7 +96,7 @@ final class ChangesTest {
 
   @Test
   void the_directory_of_a_server_is_not_taken_over() {
-    var server = new Running(Set.of(), Set.of(), false, Set.of("member", "pki"));
-    assertThrows(UserError.class, () -> Changes.apply(Optional.empty(), Map.of(), server, KEELSON));
+    var server = new ObservedState(Set.of(), Set.of(), false, Set.of("member", "pki"));
+    assertThrows(UserError.class, () -> SettingsMerger.apply(Optional.empty(), Map.of(), server, KEELSON));
   }
 }

@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
 final class Examples {
   static final Caller KEELSON = new Caller(false, "");
   static final Caller CHECKOUT = new Caller(true, "");
-  static final Running NOTHING = new Running(Set.of(), Set.of(), false, Set.of());
+  static final ObservedState NOTHING = new ObservedState(Set.of(), Set.of(), false, Set.of());
   static final Set<String> FILES = Set.of("up.conf", "port-base", "network", "join", "pki");
-  static final Running STOPPED = new Running(Set.of(), Set.of(), false, FILES);
-  static final Running COMPLETE = runs("node1", "node2", "node3", "forwarder");
+  static final ObservedState STOPPED = new ObservedState(Set.of(), Set.of(), false, FILES);
+  static final ObservedState COMPLETE = runs("node1", "node2", "node3", "forwarder");
   static final Host.Network NETWORK = new Host.Network(true, List.of("default via 192.168.1.1 dev eth0"), Map.of(),
       List.of("nameserver 192.168.1.1"));
   static final Host HOST = host(NETWORK);
@@ -33,13 +33,13 @@ final class Examples {
     return new Layout(Path.of("/var/lib/keelson-local"), new Settings(settings));
   }
 
-  static Running runs(String... processes) {
-    return new Running(Set.of(processes), Set.of("hub", "node1", "node2", "node3"), true, FILES);
+  static ObservedState runs(String... processes) {
+    return new ObservedState(Set.of(processes), Set.of("hub", "node1", "node2", "node3"), true, FILES);
   }
 
   /** With what the package depends on, except the given programs. */
   static Host host(Host.Network network, String... missing) {
-    var programs = new HashSet<>(Obstacles.programs(layout(Map.of())));
+    var programs = new HashSet<>(Prerequisites.programs(layout(Map.of())));
     programs.removeAll(List.of("crun", "docker-registry"));
     programs.removeAll(List.of(missing));
     return new Host(true, true, programs, new Host.Product(Path.of("/usr/lib/keelson"),

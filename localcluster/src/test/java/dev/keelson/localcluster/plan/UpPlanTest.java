@@ -43,7 +43,7 @@ final class UpPlanTest {
   @Test
   void agents_get_the_token_without_the_key_of_servers() {
     var token = written("pki/server-token", USUAL.start(NOTHING, SECRETS));
-    var join = written("join", USUAL.invite(SECRETS));
+    var join = written("join", USUAL.writeJoinFile(SECRETS));
     assertEquals("abcdef.0123456789abcdef@https://10.89.0.11:6443,https://10.89.0.12:6443,https://10.89.0.13:6443\n",
         join.text());
     assertEquals(List.of("rw-------", "rw-------"), List.of(token.permissions(), join.permissions()));
@@ -51,7 +51,7 @@ final class UpPlanTest {
 
   @Test
   void a_complete_cluster_is_left_alone() {
-    assertEquals(List.of(), USUAL.clear(Settings.DEFAULT, COMPLETE));
+    assertEquals(List.of(), USUAL.stopOutdated(Settings.DEFAULT, COMPLETE));
     assertEquals(List.of(), started(USUAL.start(COMPLETE, SECRETS)));
     assertEquals("", commands(USUAL.start(COMPLETE, SECRETS)));
   }
@@ -74,24 +74,24 @@ final class UpPlanTest {
 
   @Test
   void what_a_killed_start_has_left_is_removed() {
-    var half = new Running(Set.of(), Set.of("hub"), true, Set.of("up.conf"));
+    var half = new ObservedState(Set.of(), Set.of("hub"), true, Set.of("up.conf"));
     assertEquals("ip -batch -\nlink delete %1$s\nip -batch -\nnetns delete %1$s-hub\n".formatted(USUAL.layout().name()),
-        commands(USUAL.clear(Settings.DEFAULT, half)));
+        commands(USUAL.stopOutdated(Settings.DEFAULT, half)));
   }
 
   @Test
   void nodes_that_a_killed_down_has_told_to_stop_are_not_relied_on() {
-    var stopping = new Running(COMPLETE.processes(), COMPLETE.namespaces(), true, Set.of("up.conf", ".stopping"));
-    var steps = USUAL.clear(Settings.DEFAULT, stopping);
-    assertEquals(List.of(new Step.Stop(Running.NODES)), all(Step.Stop.class, steps));
+    var stopping = new ObservedState(COMPLETE.processes(), COMPLETE.namespaces(), true, Set.of("up.conf", ".stopping"));
+    var steps = USUAL.stopOutdated(Settings.DEFAULT, stopping);
+    assertEquals(List.of(new Step.Stop(ObservedState.NODES)), all(Step.Stop.class, steps));
     assertTrue(all(Step.Delete.class, steps).getLast().paths().contains(USUAL.layout().file(".stopping")));
   }
 
   @Test
   void a_changed_flag_restarts_the_nodes() {
     var changed = plan(Map.of(Setting.PROXY_MODE, "iptables", Setting.CLASSIC_NAMES, "true"));
-    assertEquals(List.of(new Step.Stop(Running.NODES)),
-        all(Step.Stop.class, changed.clear(Settings.DEFAULT, COMPLETE)));
+    assertEquals(List.of(new Step.Stop(ObservedState.NODES)),
+        all(Step.Stop.class, changed.stopOutdated(Settings.DEFAULT, COMPLETE)));
     assertTrue(written("node3/services/agent", changed.start(STOPPED, SECRETS)).text()
         .contains(" --proxy-mode iptables --classic-names "));
   }
@@ -100,7 +100,7 @@ final class UpPlanTest {
   void another_number_of_hollow_nodes_restarts_only_them() {
     var more = plan(Map.of(Setting.HOLLOW, "9"));
     assertEquals(List.of(new Step.Stop(List.of("hollow"))),
-        more.clear(new Settings(Map.of(Setting.HOLLOW, "3")), runs("node1", "hollow")));
+        more.stopOutdated(new Settings(Map.of(Setting.HOLLOW, "3")), runs("node1", "hollow")));
     assertEquals(List.of("hollow"), started(more.startHollow(COMPLETE)));
   }
 
@@ -121,7 +121,7 @@ final class UpPlanTest {
   @Test
   void members_without_nodes_need_nothing_that_only_root_may_do() {
     var steps = plan(Map.of(Setting.CONTAINERS, "false")).start(NOTHING, SECRETS);
-    assertEquals(Running.MEMBERS, started(steps));
+    assertEquals(ObservedState.MEMBERS, started(steps));
     assertEquals("", commands(steps));
     assertEquals(List.of(), all(Step.CreateGroup.class, steps));
   }
@@ -147,7 +147,7 @@ final class UpPlanTest {
         ip -batch -
         route replace 10.244.2.0/24 via 10.89.0.12
         route replace 10.96.0.0/12 nexthop via 10.89.0.11 nexthop via 10.89.0.12 nexthop via 10.89.0.13
-        """, commands(plan.route(Map.of(1, List.of("10.244.2.0/24", "fd00:10:89:102::/64")))));
+        """, commands(plan.addRoutes(Map.of(1, List.of("10.244.2.0/24", "fd00:10:89:102::/64")))));
   }
 
   @Test
@@ -161,7 +161,7 @@ final class UpPlanTest {
   void wiping_deletes_every_file_that_up_writes_and_the_settings_last() {
     var plan = plan(Map.of(Setting.REGISTRY_STORAGE, "/images"));
     var deleted = all(Step.Delete.class, DownPlan.wipe(plan.layout())).getFirst().paths();
-    var writes = Stream.of(plan.start(NOTHING, SECRETS), plan.invite(SECRETS))
+    var writes = Stream.of(plan.start(NOTHING, SECRETS), plan.writeJoinFile(SECRETS))
         .flatMap(steps -> all(Step.Write.class, steps).stream()).map(Step.Write::file);
     assertEquals(List.of(), writes.filter(file -> deleted.stream().noneMatch(file::startsWith)).toList());
     assertEquals(List.of(plan.layout().file("up.conf"), plan.layout().file(".wiping")),
@@ -174,7 +174,7 @@ final class UpPlanTest {
     for (var file : List.of("/etc/subuid", "/etc/subgid")) {
       assertEquals(
           List.of("kubelet:1879048192:16777216\n", "kubelet:1895825408:16777216\n", "kubelet:1912602624:16777216\n"),
-          Running.NODES.stream().map(node -> written(node + file, steps).text()).toList());
+          ObservedState.NODES.stream().map(node -> written(node + file, steps).text()).toList());
     }
   }
 
@@ -185,7 +185,7 @@ final class UpPlanTest {
     assertTrue(all(Step.Delete.class, DownPlan.wipe(plan.layout())).getFirst().paths().contains(marker));
     Map.of(Set.of("up.conf"), "https", Set.of("m2.etcd", "peer-tls"), "https", Set.of("m2.etcd"), "http")
         .forEach((files, scheme) -> {
-          var steps = plan.start(new Running(Set.of(), Set.of(), false, files), SECRETS);
+          var steps = plan.start(new ObservedState(Set.of(), Set.of(), false, files), SECRETS);
           var line = String.join(" ", all(Step.Start.class, steps).getFirst().command());
           assertTrue(line.contains(" --listen-peer-urls " + scheme + "://"), line);
         });

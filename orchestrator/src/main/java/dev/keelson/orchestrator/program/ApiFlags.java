@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.program;
 
-import dev.keelson.orchestrator.admission.plugin.Choice;
+import dev.keelson.orchestrator.admission.plugin.PluginFlags;
 import dev.keelson.orchestrator.operations.encryption.EncryptionFlags;
 import dev.keelson.orchestrator.pki.KeyFlags;
 import dev.keelson.orchestrator.program.audit.AuditFlags;
@@ -190,7 +190,7 @@ final class ApiFlags {
     }
     encryption.check();
     var address = new InetSocketAddress(bindAddress, securePort);
-    var admission = new Choice(Set.copyOf(enabledPlugins), Set.copyOf(disabledPlugins));
+    var admission = new PluginFlags(Set.copyOf(enabledPlugins), Set.copyOf(disabledPlugins));
     return new ApiSettings(address, advertised() + ":" + securePort, serviceRange, nodePortRange, admission, access(),
         runtime(), flow.settings(), kubelet.trust(), new AddressPolicy(store, proxyToLoopback), audit.settings(),
         history.settings(), reservesDnsAddress, () -> FlagValues.of(this));
@@ -209,8 +209,8 @@ final class ApiFlags {
   private RuntimeConfig runtime() throws IOException {
     try {
       return RuntimeConfig.of(runtimeConfig).emulating(emulated.release()).listingRemoved(listRemovedVersions);
-    } catch (IllegalArgumentException wrong) {
-      throw new IOException(wrong.getMessage(), wrong);
+    } catch (IllegalArgumentException invalid) {
+      throw new IOException(invalid.getMessage(), invalid);
     }
   }
 

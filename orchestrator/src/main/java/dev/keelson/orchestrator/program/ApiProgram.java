@@ -8,7 +8,7 @@ import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.base.worker.Threads;
 import dev.keelson.base.worker.Workers;
-import dev.keelson.orchestrator.pki.CertificateForm;
+import dev.keelson.orchestrator.pki.CertificateSpec;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.PkiDirectory;
@@ -33,45 +33,45 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs an API server, from reading its keys to the exit code. The main thread runs it. The shutdown hook closes the
- * parts, unless {@link #hasEnded} shows that the main thread does.
+ * parts, unless {@link #isExiting} shows that the main thread does.
  */
 final class ApiProgram {
   private static final Logger LOG = LoggerFactory.getLogger(ApiProgram.class);
 
   /** The time limit for closing, because a supervisor that sent SIGTERM waits for the process to exit. */
-  private static final Duration STOP_MAX = Duration.ofSeconds(5);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   private final ApiFlags flags;
   private final Path certDir;
   private final List<InetSocketAddress> storeAddresses;
-  private final Inside inside;
+  private final InProcess inProcess;
   private final Closer parts = new Closer();
-  private final CompletableFuture<Ending> ending = new CompletableFuture<>();
+  private final CompletableFuture<ExitReason> exitReason = new CompletableFuture<>();
   private final CompletableFuture<ApiServer> opened = new CompletableFuture<>();
-  private volatile boolean hasEnded;
+  private volatile boolean isExiting;
 
   @FunctionalInterface
-  interface StoreOpening {
-    ObjectStore open(Closer closing) throws Exception;
+  interface StoreOpener {
+    ObjectStore open(Closer closer) throws Exception;
   }
 
   /** Starts the other components that run in the server's process. */
   @FunctionalInterface
-  interface Inside {
-    Inside NOTHING = (_, _, _) -> { };
+  interface InProcess {
+    InProcess NONE = (_, _, _) -> { };
 
-    void start(ApiServer server, ClusterKeys keys, Closer closing) throws IOException, InterruptedException;
+    void start(ApiServer server, ClusterKeys keys, Closer closer) throws IOException, InterruptedException;
   }
 
-  ApiProgram(ApiFlags flags, Path defaultCertDir, List<InetSocketAddress> storeAddresses, Inside inside) {
+  ApiProgram(ApiFlags flags, Path defaultCertDir, List<InetSocketAddress> storeAddresses, InProcess inProcess) {
     this.flags = flags;
     this.storeAddresses = storeAddresses;
-    this.inside = inside;
+    this.inProcess = inProcess;
     this.certDir = flags.certDir == null ? defaultCertDir : flags.certDir;
   }
 
   /** Serves until a signal or a fault ends the process. */
-  int run(LogSettings log, StoreOpening opening) throws Exception {
+  int run(LogSettings log, StoreOpener opener) throws Exception {
     Logs.start(log.level(), log.outputs(), log.json());
     Headroom.maintain();
     Runtime.getRuntime().addShutdownHook(Threads.platformFactory("stop").newThread(this::stop));
@@ -79,28 +79,28 @@ final class ApiProgram {
       // A wrong flag is reported before the store has joined its cluster.
       var _ = flags.settings(storeAddresses);
       var _ = flags.keys();
-      var store = opening.open(parts);
+      var store = opener.open(parts);
       var settings = flags.settings(storeAddresses); // with the flags that were inherited from the cluster
       flags.warnings().forEach(LOG::warn);
-      var renewal = new KeyRenewal(SystemTime.CLOCK, () -> opened.join().show(keys()));
-      var keys = keys();
+      var renewal = new KeyRenewal(SystemTime.CLOCK, () -> opened.join().replaceCertificates(ensureKeys()));
+      var keys = ensureKeys();
       var server = parts.add(ApiServer.open(store, settings, keys, SystemTime.CLOCK, new SecureRandom()));
       opened.complete(server);
-      inside.start(server, keys, parts);
+      inProcess.start(server, keys, parts);
       server.routes().complete();
       parts.add(renewal.start(Workers.SYSTEM));
       LOG.atInfo().addKeyValue("addresses", server.addresses()).log("Serving securely");
       LOG.info("ready to serve client requests");
-      new Supervisor(System.getenv()).ready();
+      new Supervisor(System.getenv()).notifyReady();
     } catch (IOException | DirectoryException refused) {
       closeQuietly();
-      LOG.error("{}", Ending.ofFailedStart(refused).sentence());
+      LOG.error("{}", ExitReason.ofFailedStart(refused).sentence());
       return 1;
     } catch (UserError refused) {
       closeQuietly();
       throw refused;
     }
-    var reason = ending.join();
+    var reason = exitReason.join();
     closeQuietly();
     LOG.error("{}", reason.sentence());
     return reason.removed() ? 0 : 1;
@@ -108,42 +108,42 @@ final class ApiProgram {
 
   /** Loads rotated keys, and renews the certificates that the former keys signed. Thread-safe. */
   void reloadKeys() throws IOException {
-    var keys = keys();
+    var keys = ensureKeys();
     opened.join().keys().set(keys);
-    opened.join().show(keys);
+    opened.join().replaceCertificates(keys);
   }
 
   /** Makes {@link #run} return. Thread-safe. */
-  void end(Ending reason) {
-    ending.complete(reason);
+  void requestExit(ExitReason reason) {
+    exitReason.complete(reason);
   }
 
   /** Closes without logging warnings, so that the reason for the exit is the last line of the log. */
   private void closeQuietly() {
-    hasEnded = true;
+    isExiting = true;
     Logs.errorsOnly();
     var _ = close(parts);
   }
 
   /** Reads the keys, and writes the certificates and kubeconfigs that are due. */
-  ClusterKeys keys() throws IOException {
+  ClusterKeys ensureKeys() throws IOException {
     var issuer = new Issuer(SystemTime.CLOCK, new SecureRandom());
     var directory = new PkiDirectory(certDir, issuer, SystemTime.CLOCK);
     if (flags.tlsCertFile == null) {
       directory.setExtraNames(flags.names.all());
     }
-    var keys = directory.ensure(flags.keys(), names().and(flags.names.all()));
+    var keys = directory.ensure(flags.keys(), names().union(flags.names.all()));
     flags.frontProxy.check(keys);
     if (keys.signer().isPresent()) {
       var file = flags.adminKubeconfig(certDir);
       var server = "https://" + host() + ":" + flags.securePort;
-      var admin = CertificateForm.client("kubernetes-admin", List.of("system:masters"), PkiLimits.LIFETIME);
+      var admin = CertificateSpec.client("kubernetes-admin", List.of("system:masters"), PkiLimits.LIFETIME);
       directory.ensurePersonalKubeconfig(file, server, keys, admin);
       LOG.atInfo().addKeyValue("kubeconfig", file.toAbsolutePath()).log("Kubeconfig for the administrator is ready");
       // These kubeconfigs are for users who run the two programs separately.
       for (var program : List.of("controller-manager", "scheduler")) {
         directory.ensureKubeconfig(certDir.resolve(program + ".conf"), server, keys,
-            CertificateForm.client("system:kube-" + program, List.of(), PkiLimits.LIFETIME));
+            CertificateSpec.client("system:kube-" + program, List.of(), PkiLimits.LIFETIME));
       }
     }
     return keys;
@@ -170,14 +170,14 @@ final class ApiProgram {
   /** The shutdown hook. Drains requests before the virtual address, leases and store leadership are handed over. */
   private void stop() {
     try {
-      if (!hasEnded && opened.isDone()) {
+      if (!isExiting && opened.isDone()) {
         LOG.info("Shutting down: leaving the endpoints and finishing requests");
-        opened.join().retire(flags.shutdown.delay());
+        opened.join().shutDownGracefully(flags.shutdown.delay());
       }
-    } catch (InterruptedException hurried) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
-    if (!hasEnded && close(parts)) {
+    if (!isExiting && close(parts)) {
       LOG.info("closed");
     }
   }
@@ -185,8 +185,8 @@ final class ApiProgram {
   /** Closes the parts, and returns whether that finished in time. */
   static boolean close(Closer parts) {
     try {
-      return Threads.startPlatform("close", parts::close).join(STOP_MAX);
-    } catch (InterruptedException hurried) {
+      return Threads.startPlatform("close", parts::close).join(STOP_TIMEOUT);
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       return false;
     }

@@ -54,12 +54,12 @@ public final class ApiServerCommand implements Callable<Integer> {
     var warnings = removed.applyTo(flags);
     var endpoints = EtcdEndpoints.of(etcdServers, Optional.ofNullable(etcdAuthority), etcdClient());
     var certDir = flags.certDir == null ? Path.of("keelson-pki") : flags.certDir;
-    var program = new ApiProgram(flags, certDir, endpoints.addresses(), ApiProgram.Inside.NOTHING);
+    var program = new ApiProgram(flags, certDir, endpoints.addresses(), ApiProgram.InProcess.NONE);
     var log = new LogSettings(verbosity.level(), LogSettings.DEFAULT.outputs(), LogSettings.DEFAULT.json());
-    return program.run(log, closing -> {
+    return program.run(log, closer -> {
       warnings.forEach(LoggerFactory.getLogger(ApiServerCommand.class)::warn); // logging is set up only now
-      var store = closing.add(EtcdStore.open(endpoints, SystemTime.CLOCK));
-      return StandaloneEncryption.open(flags.encryption, certDir, store, SystemTime.CLOCK, closing);
+      var store = closer.add(EtcdStore.open(endpoints, SystemTime.CLOCK));
+      return StandaloneEncryption.open(flags.encryption, certDir, store, SystemTime.CLOCK, closer);
     });
   }
 

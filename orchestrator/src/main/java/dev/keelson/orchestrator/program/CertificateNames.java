@@ -50,7 +50,7 @@ final class CertificateNames {
       var name = text.strip().toLowerCase(Locale.ROOT);
       var address = IpSyntax.parse(name);
       boolean isValid = address.isPresent() ? !address.get().isAnyLocalAddress()
-          : !name.matches("[0-9.]*") && Names.subdomain(name.replaceFirst("^\\*\\.", "")).isEmpty();
+          : !name.matches("[0-9.]*") && Names.subdomainErrors(name.replaceFirst("^\\*\\.", "")).isEmpty();
       if (!isValid) {
         throw new TypeConversionException("\"" + text + "\" is not a host name or the IP address of a host: write it"
             + " like api.example.com or 10.0.0.100, without scheme and port");

@@ -24,13 +24,13 @@ final class ConsoleFlags {
 
   @Option(names = "--console-oidc-scopes", paramLabel = "SCOPE", split = ",", defaultValue = "openid,email,profile",
       description = "Scopes that the console requests from that provider (default: ${DEFAULT-VALUE}).")
-  List<String> scopes = ConsoleSettings.USUAL.scopes();
+  List<String> scopes = ConsoleSettings.DEFAULT.scopes();
 
   /** Checks the flags and the secret's file. */
   ConsoleSettings settings(SingleSignOn signOn) throws IOException {
     var settings = new ConsoleSettings(enabled, Optional.of(clientSecretFile).filter(file -> !file.equals(UNSET)),
         scopes);
-    boolean given = settings.clientSecretFile().isPresent() || !scopes.equals(ConsoleSettings.USUAL.scopes());
+    boolean given = settings.clientSecretFile().isPresent() || !scopes.equals(ConsoleSettings.DEFAULT.scopes());
     if (given && signOn.issuer().isEmpty() && signOn.authenticationConfig().isEmpty()) {
       throw new IOException("--console-oidc-" + (settings.clientSecretFile().isPresent() ? "client-secret-file"
           : "scopes") + " needs --oidc-issuer-url or --authentication-config: set one of them, or remove the flag");

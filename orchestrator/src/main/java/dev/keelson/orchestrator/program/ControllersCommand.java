@@ -15,8 +15,8 @@ import dev.keelson.orchestrator.program.controllers.ControllerKeys;
 import dev.keelson.orchestrator.program.controllers.ControllerRoster;
 import dev.keelson.orchestrator.program.controllers.Controllers;
 import dev.keelson.orchestrator.program.controllers.ControllersConfiguration;
+import dev.keelson.orchestrator.program.monitor.MonitorEndpoints;
 import dev.keelson.orchestrator.program.monitor.MonitorFlags;
-import dev.keelson.orchestrator.program.monitor.MonitorPages;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.zpages.FlagValues;
 import dev.keelson.orchestrator.zpages.ZPages;
@@ -88,11 +88,12 @@ public final class ControllersCommand implements Callable<Integer> {
       var settings = flags.settings(ControllerKeys.none(Kubeconfig.authorities(kubeconfigs.getFirst())), serviceRange);
       var transport = parts.add(ServerRing.read(kubeconfigs, servers, "kube-controller-manager"));
       var client = new RestClient(new MeteredTransport(transport, metrics.client(), SystemTime.CLOCK));
-      var pages = new MonitorPages(metrics, ControllersConfiguration.of(settings, leaderElect, ownAccounts),
+      var endpoints = new MonitorEndpoints(metrics, ControllersConfiguration.of(settings, leaderElect, ownAccounts),
           new ZPages("kube-controller-manager", Release.LATEST, () -> FlagValues.of(this), SystemTime.CLOCK));
-      monitor.open(PORT, pages, client, SystemTime.CLOCK, SystemRandom.seeded(), parts);
+      monitor.open(PORT, endpoints, client, SystemTime.CLOCK, SystemRandom.seeded(), parts);
       Controllers.Accounts accounts = ownAccounts
-          ? parts.add(new OwnAccounts(kubeconfigs, servers, transport, metrics.client())) : everyone(client);
+          ? parts.add(new ControllerAccounts(kubeconfigs, servers, transport, metrics.client()))
+          : sharedAccount(client);
       var informers = new InformerPool(client, SystemRandom.seeded());
       var controllers = new Controllers(accounts, informers, new ControllerRoster(settings), SystemTime.CLOCK,
           SystemRandom.seeded(), metrics);
@@ -101,7 +102,7 @@ public final class ControllersCommand implements Callable<Integer> {
   }
 
   /** Makes all controllers act as the user of the kubeconfig. */
-  private static Controllers.Accounts everyone(ApiClient client) {
+  private static Controllers.Accounts sharedAccount(ApiClient client) {
     return new Controllers.Accounts() {
       @Override
       public ApiClient program() {

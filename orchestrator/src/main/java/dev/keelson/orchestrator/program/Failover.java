@@ -35,26 +35,26 @@ final class Failover {
   boolean rebalance;
 
   /** In the fast mode, starts to monitor the machines, and adds the controllers that act on their loss. */
-  ControllerRoster start(ControllerRoster roster, ServerPeers peers, Closer closing) {
+  ControllerRoster start(ControllerRoster roster, ServerPeers peers, Closer closer) {
     if (!mode.equals(FAST)) {
       if (rebalance) {
         LOG.warn("--rebalance has no effect with --failover={}; use --failover=fast, or --rebalance=false", mode);
       }
       return roster;
     }
-    var monitor = closing.add(new MachineMonitor(peers, SystemTime.CLOCK));
+    var monitor = closer.add(new MachineMonitor(peers, SystemTime.CLOCK));
     var extended = roster.with(new ControllerRoster.Entry(MachineLossController.NAME, "node-controller",
         "node-controller", context -> new MachineLossController(context, monitor)))
         .with(new ControllerRoster.Entry(PodNetworkLossController.NAME, "node-controller", "node-controller",
             PodNetworkLossController::new));
     var needed = List.of(MachineLossController.NAME, "node-lifecycle", "taint-eviction");
-    if (!extended.wanted().stream().map(ControllerRoster.Entry::name).toList().containsAll(needed)) {
+    if (!extended.enabled().stream().map(ControllerRoster.Entry::name).toList().containsAll(needed)) {
       // Not an error, because the mode may be inherited from the cluster.
       LOG.warn("--failover=fast has no effect on this server; add {} to --controllers", String.join(",", needed));
       return roster;
     }
     // This informer is separate from the controllers' pool, which would otherwise keep running on a former leader.
-    var nodes = closing.add(TypedInformer.start(
+    var nodes = closer.add(TypedInformer.start(
         new LocalAccounts(peers.server()).program(), Node.TYPE, Selection.ALL, SystemRandom.seeded()));
     var _ = nodes.listen(monitor::nodeChanged); // ends with the informer
     var _ = nodes.listen(new ShutdownHandover(peers.members(), peers.servers(), nodes.lister())::nodeChanged);
@@ -70,7 +70,7 @@ final class Failover {
         RebalanceController.NAME, "rebalance-controller", "rebalance-controller", RebalanceController::new));
     // Another program's ReplicaSet controller would delete each surge pod.
     var needed = List.of(RebalanceController.NAME, "replicaset");
-    if (!extended.wanted().stream().map(ControllerRoster.Entry::name).toList().containsAll(needed)) {
+    if (!extended.enabled().stream().map(ControllerRoster.Entry::name).toList().containsAll(needed)) {
       LOG.warn("--rebalance has no effect on this server; add {} to --controllers", String.join(",", needed));
       return roster;
     }

@@ -21,11 +21,11 @@ final class FlowFlags {
   @Option(names = "--max-requests-inflight", paramLabel = "N", defaultValue = "400",
       description = "Maximum number of concurrent reads; 0 for no limit. Priority levels share the sum of this and"
           + " --max-mutating-requests-inflight (default: ${DEFAULT-VALUE}).")
-  int readsMax = FlowSettings.USUAL.readsMax();
+  int readsMax = FlowSettings.DEFAULT.readsMax();
 
   @Option(names = "--max-mutating-requests-inflight", paramLabel = "N", defaultValue = "200",
       description = "Maximum number of concurrent writes; 0 for no limit (default: ${DEFAULT-VALUE}).")
-  int writesMax = FlowSettings.USUAL.writesMax();
+  int writesMax = FlowSettings.DEFAULT.writesMax();
 
   FlowSettings settings() throws IOException {
     if (readsMax < 0 || writesMax < 0) {

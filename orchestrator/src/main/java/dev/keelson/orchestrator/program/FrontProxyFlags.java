@@ -24,7 +24,7 @@ final class FrontProxyFlags {
 
   @Option(names = "--requestheader-username-headers", paramLabel = "NAME", split = ",", defaultValue = "X-Remote-User",
       description = "Request headers that contain the user name (default: ${DEFAULT-VALUE}).")
-  List<String> users = ProxyHeaders.USUAL.users();
+  List<String> users = ProxyHeaders.DEFAULT.users();
 
   @Option(names = "--requestheader-uid-headers", paramLabel = "NAME", split = ",",
       description = "Request headers that contain the user's UID; must include X-Remote-Uid (default: none).")
@@ -32,12 +32,12 @@ final class FrontProxyFlags {
 
   @Option(names = "--requestheader-group-headers", paramLabel = "NAME", split = ",", defaultValue = "X-Remote-Group",
       description = "Request headers that contain the user's groups (default: ${DEFAULT-VALUE}).")
-  List<String> groups = ProxyHeaders.USUAL.groups();
+  List<String> groups = ProxyHeaders.DEFAULT.groups();
 
   @Option(names = "--requestheader-extra-headers-prefix", paramLabel = "PREFIX", split = ",",
       defaultValue = "X-Remote-Extra-",
       description = "Prefixes of request headers that contain extra user attributes (default: ${DEFAULT-VALUE}).")
-  List<String> extraPrefixes = ProxyHeaders.USUAL.extraPrefixes();
+  List<String> extraPrefixes = ProxyHeaders.DEFAULT.extraPrefixes();
 
   @Option(names = "--proxy-client-cert-file", paramLabel = "FILE",
       description = "Client certificate for connections to aggregated API servers (default: generated, with a separate"
@@ -68,14 +68,14 @@ final class FrontProxyFlags {
 
   /** Returns the header settings, which are also published to aggregated API servers. */
   ProxyHeaders headers() {
-    var usual = ProxyHeaders.USUAL;
-    return new ProxyHeaders(given(proxies, callerAuthorities == null ? usual.proxies() : List.of()),
-        given(users, usual.users()), given(uids, usual.uids()), given(groups, usual.groups()),
-        given(extraPrefixes, usual.extraPrefixes()));
+    var defaults = ProxyHeaders.DEFAULT;
+    return new ProxyHeaders(nonEmptyOr(proxies, callerAuthorities == null ? defaults.proxies() : List.of()),
+        nonEmptyOr(users, defaults.users()), nonEmptyOr(uids, defaults.uids()), nonEmptyOr(groups, defaults.groups()),
+        nonEmptyOr(extraPrefixes, defaults.extraPrefixes()));
   }
 
   /** Drops empty names: --requestheader-allowed-names="" means any name, and an empty prefix would match any header. */
-  private static List<String> given(List<String> names, List<String> otherwise) {
+  private static List<String> nonEmptyOr(List<String> names, List<String> otherwise) {
     var given = names.stream().map(String::strip).filter(name -> !name.isEmpty()).toList();
     return given.isEmpty() ? otherwise : given;
   }

@@ -29,7 +29,7 @@ final class HistoryFlags {
   List<String> included = new ArrayList<>();
 
   HistorySettings settings() throws IOException {
-    var age = GoDuration.find(retention).filter(time -> !time.isNegative()).orElseThrow(
+    var age = GoDuration.tryParse(retention).filter(time -> !time.isNegative()).orElseThrow(
         () -> new IOException("--history-retention=" + retention + " is not a duration such as 24h, or 0"));
     var churn = EnumSet.noneOf(Churn.class);
     for (var name : included) {
@@ -48,8 +48,8 @@ final class HistoryFlags {
         throw new IOException(problem);
       }
       return size.value();
-    } catch (InvalidValue wrong) {
-      throw new IOException(problem, wrong);
+    } catch (InvalidValue invalid) {
+      throw new IOException(problem, invalid);
     }
   }
 }

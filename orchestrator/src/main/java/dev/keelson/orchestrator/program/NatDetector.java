@@ -36,7 +36,7 @@ final class NatDetector {
   private static final Logger LOG = LoggerFactory.getLogger(NatDetector.class);
   private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
   /** The timeout of a connection probe, long enough for two retransmissions. */
-  private static final Duration PROBE = Duration.ofSeconds(4);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(4);
 
   private final ApiClient client;
   private final WorkQueue<String> queue = new WorkQueue<>(SystemTime.CLOCK, BACKOFF);
@@ -67,7 +67,7 @@ final class NatDetector {
   private void reconcile(String name) {
     boolean isNew = opened.remove(name);
     try {
-      if (client.find(Node.TYPE, ObjectKey.of(name)).filter(node -> check(node, isNew)).isPresent()) {
+      if (client.find(Node.TYPE, ObjectKey.of(name)).filter(node -> updateAnnotation(node, isNew)).isPresent()) {
         queue.addAfterFailure(name);
       } else {
         queue.forget(name);
@@ -83,7 +83,7 @@ final class NatDetector {
   }
 
   /** Returns whether the check must be repeated. */
-  boolean check(Node node, boolean isNewTunnel) {
+  boolean updateAnnotation(Node node, boolean isNewTunnel) {
     var sources = tunnelSources.apply(node.name());
     if (sources.isEmpty()) {
       return false;
@@ -123,7 +123,7 @@ final class NatDetector {
   }
 
   static boolean accepts(InetAddress address, int port) {
-    try (var _ = GoDialer.connect(IpSyntax.text(address), port, PROBE)) {
+    try (var _ = GoDialer.connect(IpSyntax.text(address), port, PROBE_TIMEOUT)) {
       return true;
     } catch (IOException _) {
       return false;

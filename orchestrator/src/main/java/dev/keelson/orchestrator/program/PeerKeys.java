@@ -61,11 +61,11 @@ record PeerKeys(Path directory) {
     if (!areUsedBy(settings)) {
       return;
     }
-    var called = Stream.concat(
+    var hosts = Stream.concat(
         settings.cluster().peerUrls().stream()
             .map(url -> Objects.requireNonNullElse(URI.create(url).getHost(), "localhost")),
-        settings.member().peerPlaces().stream().map(place -> place.address().getHostString())).toList();
+        settings.member().peerPlaces().stream().map(listener -> listener.address().getHostString())).toList();
     new PkiDirectory(directory, new Issuer(SystemTime.CLOCK, new SecureRandom()), SystemTime.CLOCK)
-        .ensurePeer(ServingNames.ofMember(called));
+        .ensurePeer(ServingNames.ofMember(hosts));
   }
 }

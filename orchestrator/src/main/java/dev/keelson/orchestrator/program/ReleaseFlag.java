@@ -14,8 +14,8 @@ final class ReleaseFlag {
   Release release() {
     try {
       return version.isEmpty() ? Release.LATEST : Release.parse(version);
-    } catch (IllegalArgumentException wrong) {
-      throw new UserError("--emulated-version: " + wrong.getMessage());
+    } catch (IllegalArgumentException invalid) {
+      throw new UserError("--emulated-version: " + invalid.getMessage());
     }
   }
 }

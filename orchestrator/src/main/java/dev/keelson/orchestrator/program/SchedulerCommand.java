@@ -10,11 +10,11 @@ import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.codec.SettingsFile;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
 import dev.keelson.orchestrator.program.controllers.ControllersConfiguration;
+import dev.keelson.orchestrator.program.monitor.MonitorEndpoints;
 import dev.keelson.orchestrator.program.monitor.MonitorFlags;
-import dev.keelson.orchestrator.program.monitor.MonitorPages;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.scheduler.profile.BadConfiguration;
-import dev.keelson.orchestrator.scheduler.profile.ConfigurationPage;
+import dev.keelson.orchestrator.scheduler.profile.Configz;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.orchestrator.types.kubescheduler.v1.KubeSchedulerConfiguration;
 import dev.keelson.orchestrator.zpages.FlagValues;
@@ -75,18 +75,19 @@ public final class SchedulerCommand implements Callable<Integer> {
       var servers = master.servers();
       var metrics = new WorkMetrics();
       var source = config == null ? null : SettingsFile.read(config);
-      var file = source == null ? SchedulerConfiguration.USUAL : KubeSchedulerConfiguration.of(source.plainObject());
-      var configuration = source == null ? SchedulerConfiguration.usual() : configuration(source);
+      var file = source == null ? SchedulerConfiguration.DEFAULT_FILE
+          : KubeSchedulerConfiguration.of(source.plainObject());
+      var configuration = source == null ? SchedulerConfiguration.defaults() : configuration(source);
       var transport = parts.add(ServerRing.read(kubeconfigs(configuration), servers, "kube-scheduler"));
       var client = new RestClient(new MeteredTransport(transport, metrics.client(), SystemTime.CLOCK));
       var informers = new InformerPool(client, SystemRandom.seeded());
-      var scheduling = new Scheduling(client, informers, configuration, SystemTime.CLOCK, SystemRandom.seeded(),
+      var scheduling = new SchedulerRunner(client, informers, configuration, SystemTime.CLOCK, SystemRandom.seeded(),
           metrics.scheduler());
       boolean elects = leaderElect == null ? configuration.leaderElect() : leaderElect;
-      var election = ControllersConfiguration.election(elects, Scheduling.LEASE);
-      var pages = new MonitorPages(metrics, ConfigurationPage.of(file, configuration, election),
+      var election = ControllersConfiguration.election(elects, SchedulerRunner.LEASE);
+      var endpoints = new MonitorEndpoints(metrics, Configz.of(file, configuration, election),
           new ZPages("kube-scheduler", Release.LATEST, () -> FlagValues.of(this), SystemTime.CLOCK));
-      monitor.open(PORT, pages, client, SystemTime.CLOCK, SystemRandom.seeded(), parts);
+      monitor.open(PORT, endpoints, client, SystemTime.CLOCK, SystemRandom.seeded(), parts);
       parts.add(elects ? scheduling.elect(SystemRandom.identity(), Takeover.onExpiry()) : scheduling.run());
     });
   }

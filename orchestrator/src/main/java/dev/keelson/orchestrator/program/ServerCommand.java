@@ -37,7 +37,7 @@ import dev.keelson.orchestrator.program.controllers.ControllerKeys;
 import dev.keelson.orchestrator.program.controllers.ControllerRoster;
 import dev.keelson.orchestrator.program.controllers.Controllers;
 import dev.keelson.orchestrator.program.controllers.LocalAccounts;
-import dev.keelson.orchestrator.program.store.StorePages;
+import dev.keelson.orchestrator.program.store.StoreEndpoints;
 import dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration;
 import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.storage.local.StoreFence;
@@ -150,7 +150,7 @@ public final class ServerCommand implements Callable<Integer> {
 
   private Settings withJoinDefaults(Settings plain) throws IOException, ConfigException {
     var arguments = new JoinDefaults(memberFlags, System.getenv())
-        .complete(plain, ticket().isPresent(), HostName.read(), flags.reachableAddress());
+        .withDefaults(plain, ticket().isPresent(), HostName.read(), flags.reachableAddress());
     return arguments.equals(memberFlags) ? plain
         : ((Settings.Request.Start) Settings.read(arguments, System.getenv(), this::peerKeys)).settings();
   }
@@ -209,45 +209,46 @@ public final class ServerCommand implements Callable<Integer> {
       return new WitnessProgram(flags, settings, certDir).run(start);
     }
     var started = new CompletableFuture<ServerStart.Started>();
-    var program = new ApiProgram(flags, certDir, listeners(settings), (server, keys, closing) -> {
+    var program = new ApiProgram(flags, certDir, listeners(settings), (server, keys, closer) -> {
       // Start the controllers and scheduler first: their flags must be checked before this member is promoted.
       var virtual = checkedVirtualAddress();
       var servers = StoreServers.of(started.join().member().members());
-      startInside(identity, server, new ServerPeers(server, started.join().member().members(), servers), closing,
+      startControllersAndScheduler(identity, server,
+          new ServerPeers(server, started.join().member().members(), servers), closer,
           lease -> Takeover.fenced(servers, new StoreFence(started.join().store(), lease.name(), identity)));
       started.join().member().reports().extend(report -> FailoverFindings.addMode(report, failover.mode));
       new ServerUpgrades(started.join().member(), settings, flags.adminKubeconfig(certDir))
-          .startOnServer(server, closing);
-      closing.add(MemberRoutes.addTo(server.routes(), started.join().member(), new ServerFacts(
+          .startOnServer(server, closer);
+      closer.add(MemberRoutes.addTo(server.routes(), started.join().member(), new ServerFacts(
           flags.advertised(), flags.securePort, certDir, Optional.ofNullable(flags.tlsCertFile), SystemTime.CLOCK)));
-      StorePages.addTo(server.routes(), started.join().member());
+      StoreEndpoints.addTo(server.routes(), started.join().member());
       new ServerKeys(requireNonNull(spec), settings, certDir)
-          .addTo(server, flags.advertisedUrl(), started.join(), closing);
-      start.finish(started.join(), server, keys, closing);
-      backupsOf(settings, certDir).start(started.join().member(), server, closing);
-      manageVolumes(certDir, started.join().member(), server, closing);
-      closing.add(FileRoutes.start(server, started.join().member(), settings.member().name(),
+          .addTo(server, flags.advertisedUrl(), started.join(), closer);
+      start.finish(started.join(), server, keys, closer);
+      backupsOf(settings, certDir).start(started.join().member(), server, closer);
+      manageVolumes(certDir, started.join().member(), server, closer);
+      closer.add(FileRoutes.start(server, started.join().member(), settings.member().name(),
           settings.member().dataDirectory(), flags.adminKubeconfig(certDir)));
-      closing.add(watchManifests(settings, started.join().member(), server));
+      closer.add(watchManifests(settings, started.join().member(), server));
       if (virtual.isPresent()) {
-        closing.add(virtual.get().share(server, servers));
+        closer.add(virtual.get().joinElection(server, servers));
       }
     });
-    return program.run(settings.log(), closing -> {
-      started.complete(start.openStore(closing));
+    return program.run(settings.log(), closer -> {
+      started.complete(start.openStore(closer));
       started.join().handover().onChange(program::reloadKeys);
-      var _ = started.join().ended().thenAccept(program::end);
+      var _ = started.join().ended().thenAccept(program::requestExit);
       flags.names.setVirtualAddress(virtualAddress());
       flags.setReservesDnsAddress(controllerFlags.hasDns());
       return started.join().encryption().store();
     });
   }
 
-  private void manageVolumes(Path certDir, RunningMember member, ApiServer server, Closer closing) {
+  private void manageVolumes(Path certDir, RunningMember member, ApiServer server, Closer closer) {
     var kubeconfig = flags.adminKubeconfig(certDir);
-    var client = new RestClient(closing.add(new OwnApi(server.transport(User.SERVER), kubeconfig)));
-    closing.add(TransferDriver.start(client, member.members()::leads, SystemRandom.seeded()));
-    closing.add(SizedClaims.start(client, member.members()::leads));
+    var client = new RestClient(closer.add(new OwnApi(server.transport(User.SERVER), kubeconfig)));
+    closer.add(TransferDriver.start(client, member.members()::leads, SystemRandom.seeded()));
+    closer.add(SizedClaims.start(client, member.members()::leads));
   }
 
   private static ManifestWatcher watchManifests(Settings settings, RunningMember member, ApiServer server) {
@@ -272,23 +273,24 @@ public final class ServerCommand implements Callable<Integer> {
         .flatMap(List::stream).map(TcpAddress::address).toList();
   }
 
-  private void startInside(String identity, ApiServer server, ServerPeers peers, Closer closing,
+  private void startControllersAndScheduler(String identity, ApiServer server, ServerPeers peers, Closer closer,
       Function<ObjectKey, Takeover> takeover) throws IOException {
     var controllers = controllerFlags.settings(ControllerKeys.of(server.keys()), flags.serviceRange);
-    var roster = failover.start(new ControllerRoster(controllers), peers, closing);
+    var roster = failover.start(new ControllerRoster(controllers), peers, closer);
     var accounts = new LocalAccounts(server);
     var informers = new InformerPool(accounts.program(), SystemRandom.seeded());
     // Without controllers, this server would hold the Lease and block the controllers of another process.
-    if (!roster.wanted().isEmpty()) {
-      closing.add(new Controllers(accounts, informers, roster, SystemTime.CLOCK, SystemRandom.seeded(), server.work())
+    if (!roster.enabled().isEmpty()) {
+      closer.add(new Controllers(accounts, informers, roster, SystemTime.CLOCK, SystemRandom.seeded(),
+          server.workMetrics())
           .elect(identity, takeover.apply(Controllers.LEASE)));
     }
-    var usual = SchedulerConfiguration.usual();
-    closing.add(FindingRoutes.addTo(server, SystemTime.CLOCK));
-    closing.add(WhyRoutes.addTo(server, informers, usual, controllers.network()));
+    var defaults = SchedulerConfiguration.defaults();
+    closer.add(FindingRoutes.addTo(server, SystemTime.CLOCK));
+    closer.add(WhyRoutes.addTo(server, informers, defaults, controllers.network()));
     if (scheduler) {
-      closing.add(new Scheduling(accounts.scheduler(), informers, usual, SystemTime.CLOCK, SystemRandom.seeded(),
-          server.work().scheduler()).elect(identity, takeover.apply(Scheduling.LEASE)));
+      closer.add(new SchedulerRunner(accounts.scheduler(), informers, defaults, SystemTime.CLOCK, SystemRandom.seeded(),
+          server.workMetrics().scheduler()).elect(identity, takeover.apply(SchedulerRunner.LEASE)));
     }
   }
 }

@@ -30,23 +30,23 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** Adds key rotation and certificate expiry warnings to a {@code keelson server}. */
 record ServerKeys(CommandSpec command, Settings settings, Path certDir) {
-  private static final Duration RESPONSE_MAX = Duration.ofSeconds(3);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
 
-  void addTo(ApiServer server, String url, ServerStart.Started started, Closer closing) {
+  void addTo(ApiServer server, String url, ServerStart.Started started, Closer closer) {
     var client = server.client(User.SERVER);
     var certificates = new ServerCertificates(certDir, this::file);
     new RotationRoutes(certificates, started.handover(), () -> olderMember(started), () -> reports(started.member()))
         .addTo(server, started.member().reports(), client, url, SystemTime.CLOCK);
     var name = settings.member().name();
-    var events = closing.add(EventWriter.start(client, SystemTime.CLOCK)).recorder(new EventSource("keelson", name));
-    closing.add(new ExpiryWarnings(name, certificates, events, SystemTime.CLOCK).start(Workers.SYSTEM));
+    var events = closer.add(EventWriter.start(client, SystemTime.CLOCK)).recorder(new EventSource("keelson", name));
+    closer.add(new ExpiryWarnings(name, certificates, events, SystemTime.CLOCK).start(Workers.SYSTEM));
   }
 
   private static Optional<String> olderMember(ServerStart.Started started) {
     try {
       return started.member().format().require(ClusterFormat.THIRD).join();
     } catch (CompletionException failed) {
-      throw Refusals.unavailable(Causes.ofConnection(failed));
+      throw Refusals.unavailable(Causes.describeConnectionError(failed));
     }
   }
 
@@ -56,7 +56,7 @@ record ServerKeys(CommandSpec command, Settings settings, Path certDir) {
     new StoreMembers(member.members()).list().stream().filter(other -> other.id() != member.members().selfId())
         .map(other -> CompletableFuture.runAsync(() -> {
           try {
-            reports.put(other.name(), member.reports().of(other, RESPONSE_MAX));
+            reports.put(other.name(), member.reports().fetchReport(other, RESPONSE_TIMEOUT));
           } catch (IOException down) {
             // A member that is down is left out.
           }

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.program;
 
 import dev.keelson.api.etcd.local.LocalMember;
 import dev.keelson.api.etcd.local.LocalMembers;
-import dev.keelson.orchestrator.client.election.Servers;
+import dev.keelson.orchestrator.client.election.ServerHealth;
 import dev.keelson.orchestrator.client.liveness.KernelProbe;
 import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.client.liveness.Reachability;
@@ -27,17 +27,17 @@ import org.slf4j.LoggerFactory;
 /** Reaches other machines through this server's sockets, its client for agents, and its member of the store. */
 record ServerPeers(ApiServer server, LocalMembers members, StoreServers servers) implements Peers {
   private static final Logger LOG = LoggerFactory.getLogger(ServerPeers.class);
-  private static final Duration REQUEST_MAX = Duration.ofSeconds(4);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
 
   @Override
   public void watch(InetSocketAddress address, Duration limit, Consumer<Reachability> result) {
-    KernelProbe.USUAL.watch(address, limit, result);
+    KernelProbe.DEFAULT.watch(address, limit, result);
   }
 
   @Override
-  public Reachability ask(String peer, String node) {
+  public Reachability requestProbe(String peer, String node) {
     try {
-      var body = server.readFromAgent(peer, "/" + Machines.PAGE + "/" + node, REQUEST_MAX);
+      var body = server.readFromAgent(peer, "/" + Machines.REACHABILITY_PATH + "/" + node, REQUEST_TIMEOUT);
       var text = new String(body, StandardCharsets.UTF_8);
       return Stream.of(Reachability.values()).filter(each -> each.name().equals(text)).findAny()
           .orElse(Reachability.UNKNOWN);
@@ -50,12 +50,13 @@ record ServerPeers(ApiServer server, LocalMembers members, StoreServers servers)
   @Override
   public boolean isMemberDown(Node node) {
     return members.listLocally().exceptionally(_ -> List.of()).join().stream()
-        .filter(member -> servers.stateOf(Long.toHexString(member.id())) == Servers.State.DOWN)
+        .filter(member -> servers.stateOf(Long.toHexString(member.id())) == ServerHealth.State.DOWN)
         .anyMatch(member -> runsOn(member, node));
   }
 
   static boolean runsOn(LocalMember member, Node node) {
-    return member.name().equals(node.name()) || member.peerUrls().stream().anyMatch(url -> Machines.hosts(node, url));
+    return member.name().equals(node.name()) || member.peerUrls().stream()
+        .anyMatch(url -> Machines.isHostOf(node, url));
   }
 
   @Override

@@ -56,7 +56,7 @@ import org.slf4j.LoggerFactory;
 final class ServerStart {
   private static final Logger LOG = LoggerFactory.getLogger(ServerStart.class);
 
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(100);
   private static final Duration HINT_PERIOD = Duration.ofSeconds(30);
 
   private final Options options;
@@ -79,7 +79,7 @@ final class ServerStart {
    * @param ended completes when the member cannot go on
    */
   record Started(RunningMember member, ObjectStore store, KeyHandover handover, ServerEncryption encryption,
-      CompletableFuture<Ending> ended) {}
+      CompletableFuture<ExitReason> ended) {}
 
   @FunctionalInterface
   private interface Step {
@@ -98,27 +98,27 @@ final class ServerStart {
   }
 
   /** Returns when the member has a leader, and this server's keys are the cluster's. */
-  private Started openMember(Closer closing) throws IOException, DirectoryException, InterruptedException {
+  private Started openMember(Closer closer) throws IOException, DirectoryException, InterruptedException {
     settings.notices().forEach(LOG::warn);
     new StoreExposure(settings).warnings(options.insecureClientUrls()).forEach(LOG::warn);
     FileRepair.run(settings.member().dataDirectory(), certDir);
     TokenRegistration.checkFiles(certDir);
-    var started = startMember(closing);
+    var started = startMember(closer);
     retry(started, "compare this server's keys with the cluster's", () -> checkKeys(started));
     keyCheck.remember();
     return started;
   }
 
   /** Returns when the member is a voting witness. It reads no objects, so it needs no settings and no decryption. */
-  Started openWitness(Closer closing) throws IOException, DirectoryException, InterruptedException {
-    var started = openMember(closing);
+  Started openWitness(Closer closer) throws IOException, DirectoryException, InterruptedException {
+    var started = openMember(closer);
     var members = new StoreMembers(started.member().members());
     members.local().avoidLeadership();
     if (join.awaitsPromotion()) {
       retry(started, "register as the witness",
           () -> new Witnesses(started.store()).register(members.local().selfId(), members::list));
       retry(started, "become a voting member", members::promoteSelf);
-      join.promoted();
+      join.recordPromotion();
     }
     requireRole(started, true);
     followKeys(started);
@@ -126,8 +126,8 @@ final class ServerStart {
   }
 
   /** Returns when the member has a leader, and this server's keys and flags are the cluster's. */
-  Started openStore(Closer closing) throws IOException, DirectoryException, InterruptedException {
-    var started = openMember(closing);
+  Started openStore(Closer closer) throws IOException, DirectoryException, InterruptedException {
+    var started = openMember(closer);
     requireRole(started, false);
     retry(started, "set up encryption", () -> started.encryption().open(options.replacesKeys()));
     retry(started, "read the cluster's settings",
@@ -139,31 +139,31 @@ final class ServerStart {
     return started;
   }
 
-  private Started startMember(Closer closing) throws IOException, DirectoryException, InterruptedException {
+  private Started startMember(Closer closer) throws IOException, DirectoryException, InterruptedException {
     while (true) {
       join.joinIfNew(keyCheck.usesPeerKeys(), options.shared().given());
-      keyCheck.beforeStart();
+      keyCheck.verifyBeforeStart();
       // Create the keys before there is a quorum, so that the operator can copy them to the servers that will form it.
       new PkiDirectory(certDir, new Issuer(SystemTime.CLOCK, new SecureRandom()), SystemTime.CLOCK)
           .ensureShared(options.api().keys());
       // Also before there is a leader: the peers reject a certificate that was issued with a wrong clock.
       var renewal = new KeyRenewal(SystemTime.CLOCK, () -> peerKeys.ensure(settings));
       peerKeys.ensure(settings);
-      closing.add(renewal.start(Workers.SYSTEM));
-      var ended = new CompletableFuture<Ending>();
-      var member = closing.add(repair.start(() -> RunningMember.start(
+      closer.add(renewal.start(Workers.SYSTEM));
+      var ended = new CompletableFuture<ExitReason>();
+      var member = closer.add(repair.start(() -> RunningMember.start(
           settings.forServer(options.autoRepair()), StoreExposure.reservation(options.insecureClientUrls()),
           (what, cause) -> {
-            repair.noteFailure(cause);
-            ended.complete(Ending.of(what, cause, settings.member().dataDirectory()));
+            repair.recordFailure(cause);
+            ended.complete(ExitReason.of(what, cause, settings.member().dataDirectory()));
           })));
       // A member that stops before it is ready reports why, unless the process is exiting anyway.
       awaitLeader(CompletableFuture.anyOf(member.ready().exceptionallyCompose(_ -> ended.thenAccept(_ -> {})), ended));
       if (!ended.isDone()) {
-        closing.add(repair.watch(member, sentence -> ended.complete(new Ending(sentence, false))));
+        closer.add(repair.watch(member, sentence -> ended.complete(new ExitReason(sentence, false))));
         var store = new LocalStore(member.kv(), SystemTime.CLOCK, () -> !awaitsPromotion.get());
-        var encryption = closing.add(new ServerEncryption(options.api().encryption, certDir, store,
-            () -> LocalStore.done(member.format().require(ClusterFormat.THIRD)), SystemTime.CLOCK));
+        var encryption = closer.add(new ServerEncryption(options.api().encryption, certDir, store,
+            () -> LocalStore.await(member.format().require(ClusterFormat.THIRD)), SystemTime.CLOCK));
         return new Started(
             member, store, KeyHandover.of(store, certDir, new StoreMembers(member.members())), encryption, ended);
       }
@@ -196,7 +196,7 @@ final class ServerStart {
         started.handover().discardForeign();
       }
       started.handover().catchUp();
-      keyCheck.againstStore(started.store());
+      keyCheck.verifyAgainstStore(started.store());
     } catch (Refusal refused) {
       if (!refused.isStoreFull()) {
         throw refused;
@@ -206,33 +206,33 @@ final class ServerStart {
   }
 
   /** Promotes a server that has joined, and lets others join through this one. */
-  void finish(Started started, ApiServer server, ClusterKeys keys, Closer closing)
+  void finish(Started started, ApiServer server, ClusterKeys keys, Closer closer)
       throws IOException, InterruptedException {
     var members = new StoreMembers(started.member().members());
-    var events = closing.add(ServerEvents.start(server, settings.member().name(), SystemTime.CLOCK));
+    var events = closer.add(ServerEvents.start(server, settings.member().name(), SystemTime.CLOCK));
     DiskShortage.watch(server, members.local(), settings.member().name(), events);
     if (awaitsPromotion.get()) {
       retry(started, "become a voting member", members::promoteSelf);
-      join.promoted();
+      join.recordPromotion();
       awaitsPromotion.set(false);
     }
     var api = options.api();
     var host = new JoinRoutes.Host(api.advertisedUrl(), keyCheck, keys, options.shared(), api.names.given(),
         settings.features().learnersMax());
-    closing.add(new AccessFiles(started.store(), settings.member().name(), options.shared().accessFiles(),
+    closer.add(new AccessFiles(started.store(), settings.member().name(), options.shared().accessFiles(),
         () -> new Witnesses(started.store()).servers(members.list()).stream().map(member -> member.name()).toList())
         .start());
-    closing.add(new JoinRoutes(host, started.store(), members, SystemTime.CLOCK).addTo(server, started.handover()));
+    closer.add(new JoinRoutes(host, started.store(), members, SystemTime.CLOCK).addTo(server, started.handover()));
     repair.serve(started.member(), started.store(),
         (reason, message) -> events.record(settings.member().name(), EventType.WARNING, reason, message));
-    closing.add(new RestoredCluster(settings.member().dataDirectory()).announce(server));
+    closer.add(new RestoredCluster(settings.member().dataDirectory()).announce(server));
     followKeys(started);
     started.encryption().serve(server.routes(), started.handover());
     started.member().reports().extend(started.encryption()::report);
-    closing.add(started.handover().start());
-    labelOwnNode(server, closing);
+    closer.add(started.handover().start());
+    labelOwnNode(server, closer);
     var nat = new NatDetector(server.client(User.SERVER), server::tunnelSources, NatDetector::accepts);
-    closing.add(nat.start());
+    closer.add(nat.start());
     server.onTunnel(nat::tunnelOpened);
   }
 
@@ -240,7 +240,7 @@ final class ServerStart {
     started.handover().onChange(() -> {
       peerKeys.ensure(settings);
       keyCheck.remember();
-      keyCheck.againstStore(started.store());
+      keyCheck.verifyAgainstStore(started.store());
     });
   }
 
@@ -250,18 +250,18 @@ final class ServerStart {
   }
 
   /** Behind NAT, the Node has the address at which the member listens, and not the advertised one. */
-  private void labelOwnNode(ApiServer server, Closer closing) throws IOException {
+  private void labelOwnNode(ApiServer server, Closer closer) throws IOException {
     var addresses = Stream.concat(Stream.of(options.api().advertised()),
-        settings.member().peerPlaces().stream().map(place -> place.address().getHostString())).toList();
+        settings.member().peerPlaces().stream().map(listener -> listener.address().getHostString())).toList();
     Stream.of(settings.member().name(), HostName.read().toLowerCase(Locale.ROOT)).distinct()
         .filter(name -> name.matches("[a-z0-9.-]+"))
-        .forEach(name -> closing.add(new ControlPlaneLabel(server.client(User.SERVER), name, addresses).start()));
+        .forEach(name -> closer.add(new ControlPlaneLabel(server.client(User.SERVER), name, addresses).start()));
   }
 
   /** Retries a step without a time limit, like the wait for a quorum, because the store may be electing a leader. */
   private static void retry(Started started, String what, Step step) throws IOException, InterruptedException {
     var reported = new AtomicReference<>("");
-    var _ = Wait.forever().every(PAUSE).until(() -> {
+    var _ = Wait.forever().every(RETRY_DELAY).until(() -> {
       if (started.ended().isDone()) {
         throw new UserError(started.ended().join().sentence());
       }

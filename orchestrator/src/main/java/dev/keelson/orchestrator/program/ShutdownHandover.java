@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ShutdownHandover {
   private static final Logger LOG = LoggerFactory.getLogger(ShutdownHandover.class);
-  private static final Duration TRANSFER_MAX = Duration.ofSeconds(2);
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(2);
 
   private final LocalMembers members;
   private final StoreServers servers;
@@ -50,7 +50,7 @@ final class ShutdownHandover {
     if (members.leads()) {
       successors.stream().filter(members::isConnected).findFirst().ifPresent(this::transferTo);
     }
-    servers.leaveTo(successors);
+    servers.yieldLeasesTo(successors);
   }
 
   /** Returns the voters with a Ready server Node, so never a witness; none unless this machine is shutting down. */
@@ -69,7 +69,7 @@ final class ShutdownHandover {
   /** Waits, because a Lease whose release is lost in the transfer would have to expire. */
   private void transferTo(long id) {
     LOG.info("The machine is shutting down; transferring the store's leadership to member {}", Long.toHexString(id));
-    members.transferLeadership(id, TRANSFER_MAX).exceptionally(failed -> {
+    members.transferLeadership(id, TRANSFER_TIMEOUT).exceptionally(failed -> {
       LOG.info("Failed to transfer the store's leadership; will retry when the server stops: {}", Causes.of(failed));
       return null;
     }).join();

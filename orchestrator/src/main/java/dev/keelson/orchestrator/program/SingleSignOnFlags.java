@@ -228,7 +228,7 @@ final class SingleSignOnFlags {
   }
 
   private static Duration duration(String flag, String text) throws IOException {
-    return GoDuration.find(text).filter(duration -> !duration.isNegative())
+    return GoDuration.tryParse(text).filter(duration -> !duration.isNegative())
         .orElseThrow(() -> new IOException(flag + "=" + text + " is not a duration: write it like 30s or 5m"));
   }
 

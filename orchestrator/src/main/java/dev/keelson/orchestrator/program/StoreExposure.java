@@ -21,45 +21,46 @@ record StoreExposure(Settings settings) {
   /**
    * Returns the keys and operations that, on plain client URLs, only administrators of this machine may use.
    *
-   * @param accepted whether the operator has opened these URLs completely
+   * @param allowInsecure whether the operator has opened these URLs completely
    */
-  static Reservation reservation(boolean accepted) {
-    return new Reservation(accepted ? List.of() : KUBERNETES_KEYS, new LocalClients(System.getenv()), true);
+  static Reservation reservation(boolean allowInsecure) {
+    return new Reservation(allowInsecure ? List.of() : KUBERNETES_KEYS, new LocalClients(System.getenv()), true);
   }
 
   /** {@code allowInsecure} is {@code --insecure-client-urls}. */
-  List<String> warnings(boolean accepted) {
+  List<String> warnings(boolean allowInsecure) {
     var warnings = new ArrayList<String>();
-    reached(settings.client().places(), false).ifPresent(plain -> warnings.add("--listen-client-urls has http://"
-        + plain + (accepted
+    firstExposed(settings.client().places(), false).ifPresent(plain -> warnings.add("--listen-client-urls has http://"
+        + plain + (allowInsecure
             ? ": anyone who can connect can read and change all objects of the cluster, including Secrets, without"
                 + " Kubernetes authorization"
             : ": on this URL, other machines are denied access to keys under /registry, snapshots, compaction, and"
                 + " member and user changes; use https:// with --trusted-ca-file, or allow full access with"
                 + " --insecure-client-urls")));
-    var anonymous = reached(settings.client().places(), true);
-    if (anonymous.isPresent() && !asksForCertificates(settings.client().tls())) {
+    var anonymous = firstExposed(settings.client().places(), true);
+    if (anonymous.isPresent() && !requiresClientCerts(settings.client().tls())) {
       warnings.add("--listen-client-urls has https://" + anonymous.get() + " without --trusted-ca-file: anyone who can"
           + " connect can read and change all objects of the cluster, unless the store's authentication is enabled");
     }
-    var strangers = ": anyone who can connect and knows the cluster ID and a member ID can act as a member and read all"
+    var peerRisk = ": anyone who can connect and knows the cluster ID and a member ID can act as a member and read all"
         + " data; ";
-    reached(settings.member().peerPlaces(), false).ifPresent(peers -> warnings.add("--listen-peer-urls has http://"
-        + peers + strangers + "use https:// peer URLs, which need no other flags"));
-    if (!asksForCertificates(settings.member().peerTls())) {
-      reached(settings.member().peerPlaces(), true).ifPresent(peers -> warnings.add("--listen-peer-urls has https://"
-          + peers + " without --peer-trusted-ca-file" + strangers + "set that flag, or remove all --peer-* flags"));
+    firstExposed(settings.member().peerPlaces(), false).ifPresent(peers -> warnings.add("--listen-peer-urls has http://"
+        + peers + peerRisk + "use https:// peer URLs, which need no other flags"));
+    if (!requiresClientCerts(settings.member().peerTls())) {
+      firstExposed(settings.member().peerPlaces(), true)
+          .ifPresent(peers -> warnings.add("--listen-peer-urls has https://"
+          + peers + " without --peer-trusted-ca-file" + peerRisk + "set that flag, or remove all --peer-* flags"));
     }
     return warnings;
   }
 
-  private static boolean asksForCertificates(TlsSettings tls) {
+  private static boolean requiresClientCerts(TlsSettings tls) {
     return tls.clients().proveThemselves() || !tls.clients().authorities().isEmpty();
   }
 
   /** The first address that other machines can connect to. */
-  private static Optional<String> reached(List<TcpAddress> places, boolean secure) {
-    return places.stream().filter(place -> place.secure() == secure).map(TcpAddress::address)
+  private static Optional<String> firstExposed(List<TcpAddress> listeners, boolean secure) {
+    return listeners.stream().filter(listener -> listener.secure() == secure).map(TcpAddress::address)
         .filter(address -> address.isUnresolved() || !address.getAddress().isLoopbackAddress())
         .map(address -> address.getHostString() + ":" + address.getPort()).findFirst();
   }

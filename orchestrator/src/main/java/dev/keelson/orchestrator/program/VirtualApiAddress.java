@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.program;
 
 import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
-import dev.keelson.orchestrator.client.election.Servers;
+import dev.keelson.orchestrator.client.election.ServerHealth;
 import dev.keelson.orchestrator.client.election.VirtualAddresses;
 import dev.keelson.orchestrator.program.controllers.ControllerFlags;
 import dev.keelson.orchestrator.server.ApiServer;
@@ -39,7 +39,7 @@ final class VirtualApiAddress {
   }
 
   /** Takes part in the election of the address's holder until the result is closed. */
-  AutoCloseable share(ApiServer server, Servers servers) throws InterruptedException {
+  AutoCloseable joinElection(ApiServer server, ServerHealth servers) throws InterruptedException {
     return addresses.share(address, own, server.client(User.SERVER), servers, SystemTime.CLOCK);
   }
 }

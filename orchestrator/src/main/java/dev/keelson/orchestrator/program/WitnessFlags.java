@@ -8,7 +8,7 @@ import picocli.CommandLine.ParseResult;
 
 /** The flags of {@code keelson server} that a witness honours: those of its member and its files. */
 public final class WitnessFlags {
-  private static final Set<String> OWN = Set.of(
+  private static final Set<String> SUPPORTED = Set.of(
       "witness", "join", "config", "cert-dir", "advertise-address", "write-kubeconfig", "insecure-client-urls",
       "auto-repair");
 
@@ -16,7 +16,7 @@ public final class WitnessFlags {
 
   /** Whether a witness honours a flag, named without dashes, that is not one of etcd's. */
   public static boolean applies(String name) {
-    return OWN.contains(name);
+    return SUPPORTED.contains(name);
   }
 
   /** The error for a flag that it does not honour. */

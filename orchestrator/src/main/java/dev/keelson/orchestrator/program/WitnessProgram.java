@@ -29,7 +29,7 @@ final class WitnessProgram {
   private final ApiFlags flags;
   private final Settings settings;
   private final Path certDir;
-  private final Closer parts = new Closer();
+  private final Closer closer = new Closer();
 
   WitnessProgram(ApiFlags flags, Settings settings, Path certDir) {
     this.flags = flags;
@@ -41,15 +41,15 @@ final class WitnessProgram {
   int run(ServerStart start) throws InterruptedException {
     Logs.start(settings.log().level(), settings.log().outputs(), settings.log().json());
     Runtime.getRuntime().addShutdownHook(Threads.platformFactory("stop").newThread(this::close));
-    Ending reason;
+    ExitReason reason;
     try {
-      var started = start.openWitness(parts);
+      var started = start.openWitness(closer);
       followCluster(started);
       LOG.info("Running as a witness");
-      new Supervisor(System.getenv()).ready();
+      new Supervisor(System.getenv()).notifyReady();
       reason = started.ended().join();
     } catch (IOException | DirectoryException refused) {
-      reason = Ending.ofFailedStart(refused);
+      reason = ExitReason.ofFailedStart(refused);
     } finally {
       Logs.errorsOnly(); // so that the reason is the last line: background tasks warn when the store is gone
       close();
@@ -64,17 +64,17 @@ final class WitnessProgram {
     var kubeconfig = new WitnessKubeconfig(started.member(), data,
         new PkiDirectory(certDir, new Issuer(clock, new SecureRandom()), clock),
         flags.adminKubeconfig(certDir));
-    parts.add(new KeyRenewal(clock, kubeconfig::renew).start(Workers.SYSTEM));
-    parts.add(kubeconfig.start());
+    closer.add(new KeyRenewal(clock, kubeconfig::renew).start(Workers.SYSTEM));
+    closer.add(kubeconfig.start());
     started.handover().onChange(kubeconfig::renew);
-    parts.add(WitnessToken.follow(started.store(), certDir, started.handover()));
-    parts.add(started.handover().start());
-    new ServerUpgrades(started.member(), settings, flags.adminKubeconfig(certDir)).startOnWitness(parts);
+    closer.add(WitnessToken.follow(started.store(), certDir, started.handover()));
+    closer.add(started.handover().start());
+    new ServerUpgrades(started.member(), settings, flags.adminKubeconfig(certDir)).startOnWitness(closer);
     var facts = new ServerFacts(flags.advertised(), 0, certDir, Optional.empty(), clock);
     started.member().reports().extend(new WitnessReport(facts, data)::addTo);
   }
 
   private void close() {
-    var _ = ApiProgram.close(parts);
+    var _ = ApiProgram.close(closer);
   }
 }

@@ -96,7 +96,7 @@ final class DamagedFilesTest {
         command.flags, new SharedSettings(parsed.commandSpec()), Optional.empty(), false, false, false, true);
     try (var closing = new Closer()) {
       var started = new ServerStart(options, request.settings(), pki).openStore(closing);
-      var _ = new ApiProgram(command.flags, pki, List.of(), ApiProgram.Inside.NOTHING).keys();
+      var _ = new ApiProgram(command.flags, pki, List.of(), ApiProgram.InProcess.NONE).ensureKeys();
       work.accept(started.encryption().store());
     }
   }

@@ -14,7 +14,7 @@ final class FrontProxyFlagsTest {
 
   @Test
   void an_empty_flag_names_no_header_and_any_proxy() {
-    assertEquals(ProxyHeaders.USUAL, headers());
+    assertEquals(ProxyHeaders.DEFAULT, headers());
     var headers = headers("--requestheader-client-ca-file=ca.crt", "--requestheader-allowed-names=",
         "--requestheader-extra-headers-prefix=", "--requestheader-group-headers=X-Team, X-Remote-Group");
     assertEquals(new ProxyHeaders(List.of(), List.of("X-Remote-User"), List.of(), List.of("X-Team", "X-Remote-Group"),

@@ -24,13 +24,13 @@ final class NatDetectorTest {
   private final List<String> patches = new ArrayList<>();
   private final Transport api = new Transport() {
     @Override
-    public Answer send(Request request) {
+    public Response send(Request request) {
       patches.add(new String(request.body(), UTF_8));
-      return new Answer(200, request.body());
+      return new Response(200, request.body());
     }
 
     @Override
-    public Flow open(Request request) {
+    public StreamingResponse open(Request request) {
       throw new UnsupportedOperationException();
     }
   };
@@ -50,17 +50,17 @@ final class NatDetectorTest {
       """)
   void a_node_is_behind_nat_if_its_address_is_translated_and_unreachable(
       String address, int port, String sources, boolean accepts, boolean expected) {
-    assertEquals(expected, detector(sources, accepts).check(node(address, port), true));
+    assertEquals(expected, detector(sources, accepts).updateAnnotation(node(address, port), true));
     assertEquals(expected ? patch('"' + ROUTER + '"') : List.of(), patches);
   }
 
   @Test
   void a_repeated_check_can_only_remove_the_annotation() {
     var node = node("192.0.2.1", 10_250);
-    assertFalse(detector(ROUTER, false).check(node, false));
+    assertFalse(detector(ROUTER, false).updateAnnotation(node, false));
     node.editMetadata().editAnnotations().put(NodeIps.BEHIND_NAT, "203.0.113.2");
-    assertTrue(detector(ROUTER, false).check(node, false));
-    assertFalse(detector(ROUTER, true).check(node, false));
+    assertTrue(detector(ROUTER, false).updateAnnotation(node, false));
+    assertFalse(detector(ROUTER, true).updateAnnotation(node, false));
     assertEquals(patch("null"), patches);
   }
 
@@ -68,9 +68,9 @@ final class NatDetectorTest {
   void a_declared_vxlan_source_is_exempt_unless_the_cluster_uses_wireguard() {
     var node = node("192.0.2.1", 10_250);
     node.editMetadata().editAnnotations().put(NodeIps.VXLAN_SOURCE, ROUTER);
-    assertFalse(detector(ROUTER, false).check(node, true));
+    assertFalse(detector(ROUTER, false).updateAnnotation(node, true));
     node.editMetadata().editAnnotations().put("keelson.dev/pod-network", "wireguard");
-    assertTrue(detector(ROUTER, false).check(node, true));
+    assertTrue(detector(ROUTER, false).updateAnnotation(node, true));
   }
 
   private NatDetector detector(String sources, boolean accepts) {

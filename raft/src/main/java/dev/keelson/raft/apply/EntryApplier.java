@@ -1,7 +1,7 @@
 package dev.keelson.raft.apply;
 
 import dev.keelson.raft.proposal.EntryCodec;
-import dev.keelson.raft.proposal.ProposalBook;
+import dev.keelson.raft.proposal.PendingProposals;
 import dev.keelson.store.command.CommandCodec;
 import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.command.Reply;
@@ -15,7 +15,7 @@ public final class EntryApplier {
   private static final long NOT_OURS = 0;
 
   private final ApplierGate gate;
-  private final ProposalBook book;
+  private final PendingProposals proposals;
   private final long selfId;
   private final Advance advanced;
 
@@ -25,27 +25,27 @@ public final class EntryApplier {
     void advanced(LogPosition at, int entryBytes);
   }
 
-  public EntryApplier(ApplierGate gate, ProposalBook book, long selfId, Advance advanced) {
+  public EntryApplier(ApplierGate gate, PendingProposals proposals, long selfId, Advance advanced) {
     this.gate = gate;
-    this.book = book;
+    this.proposals = proposals;
     this.selfId = selfId;
     this.advanced = advanced;
   }
 
   public void apply(LogPosition at, byte[] entry) {
-    long committed = book.nowNanos();
+    long committed = proposals.nowNanos();
     List<Submission> submissions = new ArrayList<>();
     List<Long> ids = new ArrayList<>();
     EntryCodec.read(entry, (origin, id, from, to) -> {
-      boolean ours = origin == selfId && book.holds(id, entry, from, to);
+      boolean ours = origin == selfId && proposals.isPending(id, entry, from, to);
       submissions.add(new Submission(CommandCodec.decode(entry, from, to), ours));
       ids.add(ours ? id : NOT_OURS);
     });
     List<Reply> replies = gate.apply(at, submissions);
-    long applied = book.nowNanos();
+    long applied = proposals.nowNanos();
     for (int i = 0; i < replies.size(); i++) {
       if (submissions.get(i).replyWanted()) {
-        book.answer(ids.get(i), replies.get(i), committed, applied);
+        proposals.succeed(ids.get(i), replies.get(i), committed, applied);
       }
     }
     advanced.advanced(at, entry.length);

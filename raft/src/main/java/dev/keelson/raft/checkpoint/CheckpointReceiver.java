@@ -62,7 +62,7 @@ final class CheckpointReceiver {
         case Frame.End(int count) -> {
           require(count == files.size(), count + " files were sent, " + files.size() + " were received");
           removeOthers();
-          Trees.syncDirectories(directory);
+          FileTrees.syncDirectories(directory);
           return position;
         }
         case Frame.Begin _ -> throw new IOException("the checkpoint has a second begin frame");
@@ -96,7 +96,7 @@ final class CheckpointReceiver {
   }
 
   private void removeOthers() throws IOException {
-    for (Path file : Trees.files(directory)) {
+    for (Path file : FileTrees.files(directory)) {
       if (!files.contains(file)) {
         Files.delete(file);
       }
@@ -127,9 +127,9 @@ final class CheckpointReceiver {
     }
   }
 
-  private static void require(boolean held, String otherwise) throws IOException {
-    if (!held) {
-      throw new IOException(otherwise);
+  private static void require(boolean condition, String message) throws IOException {
+    if (!condition) {
+      throw new IOException(message);
     }
   }
 

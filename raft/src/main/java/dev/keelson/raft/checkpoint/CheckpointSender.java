@@ -50,14 +50,14 @@ public final class CheckpointSender {
 
   private void run(byte[] inventory, PartSink to) {
     try {
-      Trees.remove(directory);
+      FileTrees.remove(directory);
       Files.createDirectories(directory.resolveSibling("."));
       sendAll(applier.checkpoint(directory), Inventory.of(inventory), to);
       to.end();
       sent.incrementAndGet();
-    } catch (IOException | InterruptedException | RuntimeException broken) {
-      LOG.warn("failed to send a checkpoint: {}", broken.toString());
-      to.fail(broken.toString());
+    } catch (IOException | InterruptedException | RuntimeException failure) {
+      LOG.warn("failed to send a checkpoint: {}", failure.toString());
+      to.fail(failure.toString());
     } finally {
       clear();
       busy.set(false);
@@ -67,9 +67,9 @@ public final class CheckpointSender {
   private void sendAll(LogPosition position, Inventory known, PartSink to)
       throws IOException, InterruptedException {
     to.put(new Frame.Begin(position).toBytes());
-    List<Path> files = Trees.files(directory);
+    List<Path> files = FileTrees.files(directory);
     for (Path file : files) {
-      String path = Trees.name(directory, file);
+      String path = FileTrees.name(directory, file);
       if (known.has(path, file)) {
         to.put(new Frame.Known(path).toBytes());
       } else {
@@ -93,7 +93,7 @@ public final class CheckpointSender {
 
   private void clear() {
     try {
-      Trees.remove(directory);
+      FileTrees.remove(directory);
     } catch (IOException left) {
       LOG.warn("failed to remove {}: {}", directory, left.toString());
     }

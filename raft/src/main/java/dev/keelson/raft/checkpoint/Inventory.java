@@ -27,14 +27,14 @@ record Inventory(Map<String, Integer> checksums) {
   }
 
   /** Removes unfinished files, and computes the checksums of the others. */
-  static Inventory take(Path directory) throws IOException {
+  static Inventory scan(Path directory) throws IOException {
     Map<String, Integer> checksums = new TreeMap<>();
     if (Files.exists(directory)) {
-      for (Path file : Trees.files(directory)) {
+      for (Path file : FileTrees.files(directory)) {
         if (file.toString().endsWith(CheckpointReceiver.UNFINISHED)) {
           Files.delete(file);
         } else {
-          checksums.put(Trees.name(directory, file), checksum(file));
+          checksums.put(FileTrees.name(directory, file), checksum(file));
         }
       }
     }

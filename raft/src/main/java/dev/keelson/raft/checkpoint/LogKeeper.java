@@ -45,7 +45,7 @@ public final class LogKeeper implements AutoCloseable {
   /** Ratis needs several hundred bytes of heap for each entry of the log, however short. */
   static final long KEPT_ENTRIES_MAX = 100_000;
 
-  private static final Duration STOP_MAX = Duration.ofMillis(500);
+  private static final Duration STOP_TIMEOUT = Duration.ofMillis(500);
   private static final Logger LOG = LoggerFactory.getLogger(LogKeeper.class);
 
   private final Worker worker;
@@ -65,16 +65,16 @@ public final class LogKeeper implements AutoCloseable {
   /** The operations that this class needs from the Raft log. */
   public interface Log {
     /** Records that the state is on disk up to this position. */
-    void durableTo(LogPosition position);
+    void markDurable(LogPosition position);
 
     /** Removes the entries up to this index. */
     void purge(long index);
 
     /** Returns the lowest index that a reachable member lacks; {@link Long#MAX_VALUE} if none lacks any. */
-    long needed();
+    long firstNeededIndex();
 
     /** Whether the log exceeds {@code bytesMax}, or its disk is almost full. */
-    boolean isBeyond(long bytesMax) throws IOException;
+    boolean exceeds(long bytesMax) throws IOException;
   }
 
   public LogKeeper(ApplierGate gate, Links links, Staging staging, long flushEntries, FaultHandler faults) {
@@ -85,7 +85,7 @@ public final class LogKeeper implements AutoCloseable {
     this.faults = faults;
     this.lastFlushed = gate.applied();
     this.worker = Workers.SYSTEM.named("raft-keeper").onPlatformThread()
-        .onFailure(broken -> faults.fault("failed to flush the store to disk", broken))
+        .onFailure(failure -> faults.fault("failed to flush the store to disk", failure))
         .build();
   }
 
@@ -94,21 +94,21 @@ public final class LogKeeper implements AutoCloseable {
     long bytes = bytesSince.addAndGet(entryBytes);
     long entries = entriesSince.incrementAndGet();
     if ((bytes >= FLUSH_BYTES || entries >= flushEntries) && flushing.compareAndSet(false, true)) {
-      soon(() -> flush(log));
+      post(() -> flush(log));
     }
   }
 
   /** Flushes everything applied so far, however little, without purging the log. */
   public void save() {
-    soon(gate::flush);
+    post(gate::flush);
   }
 
   /** Flushes the state, and purges all of the log that no connected member needs. */
   public void trim(Log log) {
-    soon(() -> {
+    post(() -> {
       lastFlushed = gate.flush();
-      log.durableTo(lastFlushed);
-      log.purge(purgeable(lastFlushed.index(), log.needed(), false));
+      log.markDurable(lastFlushed);
+      log.purge(purgeable(lastFlushed.index(), log.firstNeededIndex(), false));
     });
   }
 
@@ -119,7 +119,7 @@ public final class LogKeeper implements AutoCloseable {
    *     would wrongly imply that proposals inside the checkpoint were dropped
    */
   public CompletableFuture<LogPosition> install(long leaderId, Consumer<LogPosition> installed) {
-    return CompletableFuture.supplyAsync(() -> replace(leaderId, installed), task -> soon(task::run));
+    return CompletableFuture.supplyAsync(() -> replace(leaderId, installed), task -> post(task::run));
   }
 
   /** Lets a checkpoint use half of the reserved disk space while the majority needs this member. */
@@ -139,7 +139,7 @@ public final class LogKeeper implements AutoCloseable {
   public void close() {
     worker.cancel();
     try {
-      if (!worker.awaitEnd(STOP_MAX)) {
+      if (!worker.awaitEnd(STOP_TIMEOUT)) {
         LOG.warn("timed out waiting for the flush and checkpoint thread to stop");
       }
     } catch (InterruptedException _) {
@@ -148,7 +148,7 @@ public final class LogKeeper implements AutoCloseable {
   }
 
   /** Posts a step, and starts the worker on first use. A shutdown may drop steps, because the Raft log has the data. */
-  private void soon(Action step) {
+  private void post(Action step) {
     worker.start();
     worker.post(step);
   }
@@ -158,9 +158,9 @@ public final class LogKeeper implements AutoCloseable {
     entriesSince.set(0);
     try {
       LogPosition now = gate.flush();
-      log.durableTo(now);
-      log.purge(purgeable(lastFlushed.index(), log.needed(), log.isBeyond(KEPT_BYTES_MAX)));
-      Trees.remove(staging.incoming()); // the log continues, so the rest of the checkpoint is not needed
+      log.markDurable(now);
+      log.purge(purgeable(lastFlushed.index(), log.firstNeededIndex(), log.exceeds(KEPT_BYTES_MAX)));
+      FileTrees.remove(staging.incoming()); // the log continues, so the rest of the checkpoint is not needed
       lastFlushed = now;
       flushes.incrementAndGet();
     } finally {
@@ -172,8 +172,8 @@ public final class LogKeeper implements AutoCloseable {
    * Returns the index up to which entries may be purged: everything that the state has on disk, except what a member
    * needs while there is enough disk space.
    */
-  static long purgeable(long flushed, long needed, boolean beyond) {
-    return beyond ? flushed : Math.min(flushed, Math.max(needed - 1, flushed - KEPT_ENTRIES_MAX));
+  static long purgeable(long flushed, long needed, boolean overLimit) {
+    return overLimit ? flushed : Math.min(flushed, Math.max(needed - 1, flushed - KEPT_ENTRIES_MAX));
   }
 
   private LogPosition replace(long leaderId, Consumer<LogPosition> installed) {
@@ -181,11 +181,11 @@ public final class LogKeeper implements AutoCloseable {
     try {
       Files.createDirectories(incoming);
       freeSpace().require(); // fails early, before the inventory reads all files
-      byte[] known = Inventory.take(incoming).toBytes();
+      byte[] known = Inventory.scan(incoming).toBytes();
       LogPosition position = receive(leaderId, known);
       LOG.info("received a checkpoint up to {} from {}", position, Long.toHexString(leaderId));
       staging.linkTables();
-      lastFlushed = take(position, () -> installed.accept(position)) ? position : gate.flush();
+      lastFlushed = installReceived(position, () -> installed.accept(position)) ? position : gate.flush();
       staging.keepLinkedTables();
       received.incrementAndGet();
       return lastFlushed;
@@ -196,7 +196,7 @@ public final class LogKeeper implements AutoCloseable {
   }
 
   private LogPosition receive(long leaderId, byte[] known) throws IOException {
-    try (Parts parts = links.parts(leaderId, Method.CHECKPOINT, known)) {
+    try (Parts parts = links.openStream(leaderId, Method.CHECKPOINT, known)) {
       return CheckpointReceiver.receive(parts, staging.incoming(), freeSpace());
     }
   }
@@ -206,12 +206,12 @@ public final class LogKeeper implements AutoCloseable {
   }
 
   /** Installs the checkpoint. Unlike a failed download, a failure here is fatal: the state may be partly replaced. */
-  private boolean take(LogPosition position, Runnable afterInstall) throws IOException {
+  private boolean installReceived(LogPosition position, Runnable afterInstall) throws IOException {
     try {
       return gate.install(position, staging.incoming(), afterInstall);
-    } catch (IOException | RuntimeException broken) {
-      faults.fault("failed to install a checkpoint", broken);
-      throw broken;
+    } catch (IOException | RuntimeException failure) {
+      faults.fault("failed to install a checkpoint", failure);
+      throw failure;
     }
   }
 }

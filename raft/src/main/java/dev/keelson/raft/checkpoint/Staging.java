@@ -25,9 +25,9 @@ public record Staging(Path directory) {
   /** Hard-links the received tables, because installing the checkpoint moves its files away. */
   void linkTables() throws IOException {
     Path linked = directory.resolve(LINKED);
-    Trees.remove(linked);
+    FileTrees.remove(linked);
     Files.createDirectory(linked);
-    for (Path file : Trees.files(incoming())) {
+    for (Path file : FileTrees.files(incoming())) {
       if (file.toString().endsWith(TABLE)) {
         Path link = linked.resolve(incoming().relativize(file));
         Files.createDirectories(link.resolveSibling("."));
@@ -42,14 +42,14 @@ public record Staging(Path directory) {
 
   /** Moves the links back after the installation, so that the next transfer can skip these tables. */
   void keepLinkedTables() throws IOException {
-    Trees.remove(incoming());
+    FileTrees.remove(incoming());
     Files.move(directory.resolve(LINKED), incoming());
   }
 
   /** Removes the files that a killed process left behind, also in the directory that earlier releases used. */
-  public void sweep(Path earlier) throws IOException {
-    Trees.remove(directory);
-    Trees.remove(earlier.resolve(INCOMING));
-    Trees.remove(earlier.resolve(OUTGOING));
+  public void removeLeftovers(Path legacyDirectory) throws IOException {
+    FileTrees.remove(directory);
+    FileTrees.remove(legacyDirectory.resolve(INCOMING));
+    FileTrees.remove(legacyDirectory.resolve(OUTGOING));
   }
 }

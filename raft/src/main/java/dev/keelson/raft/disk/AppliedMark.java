@@ -49,7 +49,7 @@ public final class AppliedMark {
   }
 
   /** Returns the file's path next to the checkpoint directory, which is on the state's disk, not the log's. */
-  public static Path beside(Path checkpoints) {
+  public static Path pathNextTo(Path checkpoints) {
     return checkpoints.resolveSibling("applied");
   }
 

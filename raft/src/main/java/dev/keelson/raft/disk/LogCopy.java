@@ -28,7 +28,7 @@ public final class LogCopy implements AutoCloseable {
   public void writeTo(LogFiles target, LogPosition state, LogPosition applied) throws IOException {
     files.copyTo(target.directory());
     for (SegmentFile segment : SegmentFile.in(target.directory())) {
-      if (segment.grows()) {
+      if (segment.isOpen()) {
         cutUnfinishedEntry(segment);
       }
     }
@@ -42,12 +42,12 @@ public final class LogCopy implements AutoCloseable {
   /** Truncates an entry that was half written when copied. Unlike damage, such an entry is whole in a second copy. */
   private void cutUnfinishedEntry(SegmentFile copy) throws IOException {
     SegmentScan.Result first = SegmentScan.read(copy, _ -> { });
-    if (first.ending() instanceof SegmentScan.Ending.Whole) {
+    if (first.ending() instanceof SegmentScan.Tail.Whole) {
       return;
     }
     files.copy(copy.path());
     SegmentScan.Result second = SegmentScan.read(copy, _ -> { });
-    if (second.next() > first.next() && second.ending() instanceof SegmentScan.Ending.Damaged(long offset)) {
+    if (second.next() > first.next() && second.ending() instanceof SegmentScan.Tail.Damaged(long offset)) {
       try (FileChannel file = FileChannel.open(copy.path(), StandardOpenOption.WRITE)) {
         file.truncate(offset);
       }

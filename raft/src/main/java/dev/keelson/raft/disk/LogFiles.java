@@ -49,7 +49,7 @@ public final class LogFiles {
 
   private final Path directory;
   private final Disk disk;
-  private @Nullable Path growing; // the open segment
+  private @Nullable Path openSegment; // the open segment
 
   /** The durable storage below the page cache. */
   @FunctionalInterface
@@ -128,7 +128,7 @@ public final class LogFiles {
 
   /** Repairs and forces the log, and passes each readable entry to {@code entries}. */
   public Contents recover(LogPosition durable, Consumer<LogEntryProto> entries) throws IOException {
-    requireWholeVote();
+    requireIntactVote();
     Set<Long> origins = new HashSet<>();
     AtomicInteger entryBytesMax = new AtomicInteger();
     List<SegmentFile> segments = SegmentFile.in(directory);
@@ -148,11 +148,11 @@ public final class LogFiles {
       });
       next = result.next();
       switch (result.ending()) {
-        case SegmentScan.Ending.Whole _ -> { }
-        case SegmentScan.Ending.Torn(long offset) when segment.grows() && result.next() > durable.index() ->
-            cut(segment, offset, next);
-        case SegmentScan.Ending.Torn(long offset) -> next = dropDamaged(segments, segment, offset, next, durable);
-        case SegmentScan.Ending.Damaged(long offset) -> next = dropDamaged(segments, segment, offset, next, durable);
+        case SegmentScan.Tail.Whole _ -> { }
+        case SegmentScan.Tail.Torn(long offset) when segment.isOpen() && result.next() > durable.index() ->
+            truncate(segment, offset, next);
+        case SegmentScan.Tail.Torn(long offset) -> next = dropDamaged(segments, segment, offset, next, durable);
+        case SegmentScan.Tail.Damaged(long offset) -> next = dropDamaged(segments, segment, offset, next, durable);
       }
     }
     if (!segments.isEmpty() && next <= durable.index()) {
@@ -164,7 +164,7 @@ public final class LogFiles {
   }
 
   /** Rejects a truncated vote file: a member that forgets its vote could vote twice in a term. */
-  private void requireWholeVote() throws IOException {
+  private void requireIntactVote() throws IOException {
     Path file = directory.resolve(VOTE);
     if (!exists()) {
       return;
@@ -198,31 +198,31 @@ public final class LogFiles {
   }
 
   /** Forces created and renamed file names to disk. */
-  public void forceNames() throws IOException {
-    Path named = directory;
+  public void forceDirectories() throws IOException {
+    Path ancestor = directory;
     for (int level = 0; level < LEVELS; level++) {
-      disk.force(named);
-      named = named.resolve("..").normalize();
+      disk.force(ancestor);
+      ancestor = ancestor.resolve("..").normalize();
     }
   }
 
   /** Forces file names to disk if the open segment has changed since the last call. */
   public void forceNewSegment() throws IOException {
-    Path known = growing;
+    Path known = openSegment;
     if (known != null && Files.exists(known)) {
       return;
     }
     if (known == null) {
-      forceNames();
+      forceDirectories();
     } else {
       disk.force(directory);
     }
-    growing = SegmentFile.in(directory).stream().filter(SegmentFile::grows).map(SegmentFile::path)
+    openSegment = SegmentFile.in(directory).stream().filter(SegmentFile::isOpen).map(SegmentFile::path)
         .findFirst().orElse(null);
   }
 
   /** Whether the log exceeds {@code bytesMax}, or its disk is almost full. */
-  public boolean isBeyond(long bytesMax) throws IOException {
+  public boolean exceeds(long bytesMax) throws IOException {
     long bytes = 0;
     for (SegmentFile segment : SegmentFile.in(directory)) {
       bytes += segment.path().toFile().length(); // 0 when it has just been purged
@@ -236,7 +236,7 @@ public final class LogFiles {
     }
   }
 
-  private static void cut(SegmentFile segment, long offset, long index) throws IOException {
+  private static void truncate(SegmentFile segment, long offset, long index) throws IOException {
     LOG.warn("{} ends with incomplete entry {}, left by a crash; truncating the file at byte {}",
         segment.path(), index, offset);
     try (FileChannel file = FileChannel.open(segment.path(), StandardOpenOption.WRITE)) {
@@ -261,7 +261,7 @@ public final class LogFiles {
   private static long dropDamaged(
       List<SegmentFile> segments, SegmentFile damaged, long offset, long index, LogPosition durable)
       throws IOException {
-    if (damaged.grows() || damaged.last().getAsLong() > durable.index()) {
+    if (damaged.isOpen() || damaged.last().getAsLong() > durable.index()) {
       throw new DamagedData("%s is damaged at byte %d, where entry %d of the log begins: restore an undamaged copy"
           .formatted(damaged.path(), offset, index) + REMEDY);
     }
@@ -284,7 +284,7 @@ public final class LogFiles {
           disk.force(file);
         }
       }
-      forceNames();
+      forceDirectories();
     }
   }
 }

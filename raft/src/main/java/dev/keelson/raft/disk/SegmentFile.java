@@ -26,7 +26,7 @@ record SegmentFile(Path path, long first, OptionalLong last) {
     }
   }
 
-  boolean grows() {
+  boolean isOpen() {
     return last.isEmpty();
   }
 

@@ -33,19 +33,19 @@ final class SegmentScan {
   private static final int TERM_TAG = LogEntryProto.TERM_FIELD_NUMBER << 3;
   private static final int INDEX_TAG = LogEntryProto.INDEX_FIELD_NUMBER << 3;
 
-  sealed interface Ending {
+  sealed interface Tail {
     /** Only zeros, if anything, follow the last entry. */
-    record Whole() implements Ending {}
+    record Whole() implements Tail {}
 
     /** The last entry was never completely written. The file is valid up to {@code offset}. */
-    record Torn(long offset) implements Ending {}
+    record Torn(long offset) implements Tail {}
 
     /** The bytes at {@code offset} are corrupt. */
-    record Damaged(long offset) implements Ending {}
+    record Damaged(long offset) implements Tail {}
   }
 
   /** {@code next} is the index after the last valid entry. */
-  record Result(long next, Ending ending) {}
+  record Result(long next, Tail ending) {}
 
   private final SegmentFile segment;
   private final ByteBuffer bytes;
@@ -62,33 +62,33 @@ final class SegmentScan {
         Arena memory = Arena.ofConfined()) {
       ByteBuffer bytes = file.map(MapMode.READ_ONLY, 0, file.size(), memory).asByteBuffer();
       SegmentScan scan = new SegmentScan(segment, bytes);
-      Ending ending = scan.run(entries);
+      Tail ending = scan.run(entries);
       return new Result(scan.next, ending);
     }
   }
 
-  private Ending run(Consumer<LogEntryProto> entries) {
+  private Tail run(Consumer<LogEntryProto> entries) {
     if (bytes.limit() < HEAD.length) {
-      return new Ending.Torn(0);
+      return new Tail.Torn(0);
     }
     if (!bytes.slice(0, HEAD.length).equals(ByteBuffer.wrap(HEAD))) {
-      return broken(0, HEAD.length);
+      return classifyDamage(0, HEAD.length);
     }
     int at = HEAD.length;
-    while (at < bytes.limit() && (segment.grows() || next <= segment.last().getAsLong())) {
+    while (at < bytes.limit() && (segment.isOpen() || next <= segment.last().getAsLong())) {
       if (bytes.get(at) == 0) {
-        return segment.grows() && isZero(at, bytes.limit()) ? new Ending.Whole() : broken(at, sectorEnd(at));
+        return segment.isOpen() && isZero(at, bytes.limit()) ? new Tail.Whole() : classifyDamage(at, sectorEnd(at));
       }
       Frame frame = frame(at);
       if (frame.end() > bytes.limit()) {
         return tornUnlessFollowed(at);
       }
-      if (!isIntact(at, frame) || !take(frame, entries)) {
-        return broken(at, frame.end());
+      if (!isIntact(at, frame) || !emit(frame, entries)) {
+        return classifyDamage(at, frame.end());
       }
       at = (int) frame.end();
     }
-    return new Ending.Whole();
+    return new Tail.Whole();
   }
 
   /** @param from where the entry begins, after its length */
@@ -118,7 +118,7 @@ final class SegmentScan {
   }
 
   /** Passes the entry on. Returns false if it cannot be parsed or has an unexpected index. */
-  private boolean take(Frame frame, Consumer<LogEntryProto> entries) {
+  private boolean emit(Frame frame, Consumer<LogEntryProto> entries) {
     try {
       LogEntryProto entry = LogEntryProto.parseFrom(bytes.slice(frame.from, frame.length));
       if (entry.getIndex() != next) {
@@ -133,25 +133,25 @@ final class SegmentScan {
   }
 
   /** Distinguishes what a power cut leaves between {@code at} and {@code end} from other damage. */
-  private Ending broken(int at, long end) {
+  private Tail classifyDamage(int at, long end) {
     for (int from = at; from < end; from = sectorEnd(from)) {
       if (isZero(from, (int) Math.min(end, sectorEnd(from)))) {
         return tornUnlessFollowed(at);
       }
     }
-    return new Ending.Damaged(at);
+    return new Tail.Damaged(at);
   }
 
   /** If another entry begins before the first sector of zeros, all of this one was written. */
-  private Ending tornUnlessFollowed(int at) {
+  private Tail tornUnlessFollowed(int at) {
     for (int from = at; from < bytes.limit() && !isZero(from, sectorEnd(from)); from = sectorEnd(from)) {
       for (int later = Math.max(from, at + 1); later < sectorEnd(from); later++) {
         if (isEntry(later)) {
-          return new Ending.Damaged(at);
+          return new Tail.Damaged(at);
         }
       }
     }
-    return new Ending.Torn(at);
+    return new Tail.Torn(at);
   }
 
   /** The tags save computing a checksum at nearly every byte. */

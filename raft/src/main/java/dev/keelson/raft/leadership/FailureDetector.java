@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 public final class FailureDetector {
   // All times are in percent of the election timeout. Heartbeats are 50 apart.
   private static final int OVERDUE = 65;
-  private static final int CONNECT_MAX = 35;
+  private static final int CONNECT_TIMEOUT = 35;
   private static final int DOWN = 100;
   private static final HangTimeouts CALM = new HangTimeouts(120, 200);
   /** For a leader, this is the upper end of etcd's random election timeout. */
@@ -44,7 +44,7 @@ public final class FailureDetector {
   private final Group group;
   private final long selfId;
   private final long percentNanos;
-  private final Map<Long, Watch> watches = new HashMap<>();
+  private final Map<Long, Silence> silences = new HashMap<>();
   private final List<Consumer<Map<Long, MemberLoss>>> listeners = new ArrayList<>();
   private Map<Long, MemberLoss> reported = Map.of();
   private Loop.Timer timer = Loop.Timer.NONE;
@@ -58,7 +58,7 @@ public final class FailureDetector {
     Set<Long> voters();
 
     /** Returns when the member's last message arrived, or {@code otherwise} if that is later. */
-    long heardNanos(long memberId, long otherwise);
+    long lastReceivedNanos(long memberId, long otherwise);
 
     /** Whether a new connection to that member's peer port is accepted. */
     CompletableFuture<Boolean> accepts(long memberId);
@@ -76,12 +76,12 @@ public final class FailureDetector {
   private enum Port { UNTRIED, TRYING, OPEN, CLOSED }
 
   /** One period of silence of one member. */
-  private static final class Watch {
+  private static final class Silence {
     final long sinceNanos;
     Port port = Port.UNTRIED;
     long triedNanos;
 
-    Watch(long sinceNanos) {
+    Silence(long sinceNanos) {
       this.sinceNanos = sinceNanos;
     }
   }
@@ -105,25 +105,25 @@ public final class FailureDetector {
   }
 
   /** Checks all watched members, and schedules the next check. Must also be called after each change of role. */
-  public void turn() {
+  public void tick() {
     loop.assertOwned();
     long now = time.monotonicNanos();
     MemberRole role = group.memberRole();
     select(role, now);
     boolean stalled = now - dueNanos > LATE_MAX * percentNanos;
-    if (stalled || watches.entrySet().stream().anyMatch(each -> hasRecovered(each.getKey(), each.getValue()))) {
+    if (stalled || silences.entrySet().stream().anyMatch(each -> hasRecovered(each.getKey(), each.getValue()))) {
       calmFromNanos = now + STALL_MEMORY * percentNanos;
     }
-    watches.replaceAll((id, watch) -> renewed(id, watch, now, stalled));
-    watches.forEach((id, watch) -> tryPort(id, watch, now));
+    silences.replaceAll((id, watch) -> renewed(id, watch, now, stalled));
+    silences.forEach((id, watch) -> probePort(id, watch, now));
     if (role instanceof MemberRole.Following(long _, long leader)) {
       campaignIfDue(leader, now);
     }
     report(role instanceof MemberRole.Leading ? lost(now) : Map.of());
-    long pause = watches.values().stream().mapToLong(watch -> pause(silence(watch, now))).min().orElse(DOWN);
+    long pause = silences.values().stream().mapToLong(watch -> pause(silence(watch, now))).min().orElse(DOWN);
     timer.cancel();
     dueNanos = now + pause * percentNanos;
-    timer = loop.after(Duration.ofNanos(pause * percentNanos), this::turn);
+    timer = loop.after(Duration.ofNanos(pause * percentNanos), this::tick);
   }
 
   /** During an election the former leader stays watched, so that its successor knows at once that it is down. */
@@ -131,15 +131,15 @@ public final class FailureDetector {
     Set<Long> watched = switch (role) {
       case MemberRole.Leading _ -> group.voters();
       case MemberRole.Following(long _, long leader) -> Set.of(leader);
-      case MemberRole.Leaderless _ -> Set.copyOf(watches.keySet());
+      case MemberRole.Leaderless _ -> Set.copyOf(silences.keySet());
     };
-    watches.keySet().retainAll(watched);
-    watched.stream().filter(id -> id != selfId).forEach(id -> watches.putIfAbsent(id, new Watch(now)));
+    silences.keySet().retainAll(watched);
+    watched.stream().filter(id -> id != selfId).forEach(id -> silences.putIfAbsent(id, new Silence(now)));
   }
 
   /** A member that was down or hung has failed rather than stalled. */
-  private boolean hasRecovered(long id, Watch watch) {
-    long silence = silence(watch, group.heardNanos(id, watch.sinceNanos));
+  private boolean hasRecovered(long id, Silence watch) {
+    long silence = silence(watch, group.lastReceivedNanos(id, watch.sinceNanos));
     return watch.port == Port.OPEN && silence >= STALL && silence < STALLING.member();
   }
 
@@ -147,17 +147,17 @@ public final class FailureDetector {
     return now - calmFromNanos < 0 ? STALLING : CALM;
   }
 
-  private Watch renewed(long id, Watch watch, long now, boolean stalled) {
-    long heard = group.heardNanos(id, watch.sinceNanos);
-    if (stalled && (watch.port != Port.CLOSED || heard != watch.sinceNanos)) {
-      return new Watch(now - Math.min(now - heard, OVERDUE * percentNanos)); // the evidence is collected again
+  private Silence renewed(long id, Silence watch, long now, boolean stalled) {
+    long lastReceived = group.lastReceivedNanos(id, watch.sinceNanos);
+    if (stalled && (watch.port != Port.CLOSED || lastReceived != watch.sinceNanos)) {
+      return new Silence(now - Math.min(now - lastReceived, OVERDUE * percentNanos)); // the evidence is collected again
     }
-    return heard == watch.sinceNanos ? watch : new Watch(heard);
+    return lastReceived == watch.sinceNanos ? watch : new Silence(lastReceived);
   }
 
-  private void tryPort(long id, Watch watch, long now) {
+  private void probePort(long id, Silence watch, long now) {
     long sinceTried = (now - watch.triedNanos) / percentNanos;
-    if (watch.port == Port.TRYING && sinceTried >= CONNECT_MAX) {
+    if (watch.port == Port.TRYING && sinceTried >= CONNECT_TIMEOUT) {
       watch.port = Port.CLOSED;
     }
     // A stalled member can still die. One that was down sends something as soon as it is back.
@@ -170,7 +170,7 @@ public final class FailureDetector {
   }
 
   private void campaignIfDue(long leader, long now) {
-    Watch watch = watches.get(leader);
+    Silence watch = silences.get(leader);
     if (watch == null || silence(watch, now) < DOWN) {
       return;
     }
@@ -184,7 +184,7 @@ public final class FailureDetector {
 
   private Map<Long, MemberLoss> lost(long now) {
     var lost = new HashMap<Long, MemberLoss>();
-    watches.forEach((id, watch) -> {
+    silences.forEach((id, watch) -> {
       if (silence(watch, now) >= (watch.port == Port.CLOSED ? DOWN : hangTimeouts(now).member())) {
         lost.put(id, watch.port == Port.CLOSED ? MemberLoss.DOWN : MemberLoss.HUNG);
       } else if (group.isAside(id)) {
@@ -205,10 +205,10 @@ public final class FailureDetector {
     if (silence < OVERDUE) {
       return OVERDUE - silence;
     }
-    return silence < STALLING.member() ? STEP : CONNECT_MAX;
+    return silence < STALLING.member() ? STEP : CONNECT_TIMEOUT;
   }
 
-  private long silence(Watch watch, long now) {
+  private long silence(Silence watch, long now) {
     return (now - watch.sinceNanos) / percentNanos;
   }
 }

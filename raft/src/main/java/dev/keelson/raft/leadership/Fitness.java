@@ -32,7 +32,7 @@ public enum Fitness {
   }
 
   /** Whether the other voters that respond are a working majority, of which one can lead. */
-  static boolean suffice(Collection<Fitness> others, int voters) {
+  static boolean formMajority(Collection<Fitness> others, int voters) {
     return others.contains(READY) && !others.contains(UNKNOWN)
         && others.stream().filter(each -> each == READY || each == WITNESS).count() > voters / 2;
   }

@@ -89,9 +89,9 @@ public final class LeaderTransfer {
     /** Sends a new ping, because the member may have been killed or frozen since its last response. */
     private void ping(long member) {
       if (pinged.add(member)) {
-        var _ = group.ping(member).whenComplete((_, silent) -> loop.post(() -> {
+        var _ = group.ping(member).whenComplete((_, failure) -> loop.post(() -> {
           pinged.remove(member);
-          if (silent == null && !started && !result.isDone()) {
+          if (failure == null && !started && !result.isDone()) {
             start(member);
           }
         }));

@@ -44,7 +44,7 @@ public final class Leadership {
     this.leaderLostNanos = leaderKnownSinceNanos;
   }
 
-  /** Adds a listener before the first {@link #review}. The loop calls listeners in the order of registration. */
+  /** Adds a listener before the first {@link #refresh}. The loop calls listeners in the order of registration. */
   public void addListener(Consumer<MemberRole> observer) {
     observers.add(observer);
   }
@@ -65,7 +65,7 @@ public final class Leadership {
   }
 
   /** Reads the current role, and notifies the listeners if it has changed. */
-  public void review(long selfId) {
+  public void refresh(long selfId) {
     loop.assertOwned();
     MemberRole now = currentRole.get();
     if (now.equals(memberRole)) {

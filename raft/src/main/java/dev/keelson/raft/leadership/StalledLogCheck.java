@@ -12,11 +12,11 @@ import java.util.stream.LongStream;
  * elected and to commit, and reads would fail too.
  */
 public final class StalledLogCheck {
-  private static final long NOWHERE = Long.MIN_VALUE;
+  private static final long UNSET = Long.MIN_VALUE;
 
   private final Time time;
   private final Duration timeout;
-  private long flushed = NOWHERE;
+  private long flushed = UNSET;
   private long sinceNanos;
 
   /** {@code timeout} is how long the disk may make no progress while others are ahead. */
@@ -28,17 +28,17 @@ public final class StalledLogCheck {
   /**
    * Returns true once per timeout without progress. The leader calls it periodically.
    *
-   * @param here the last entry that is on this member's disk
-   * @param elsewhere the last one that a majority has on disk without this member; -1 if there is none
+   * @param localIndex the last entry that is on this member's disk
+   * @param majorityIndex the last one that a majority has on disk without this member; -1 if there is none
    */
-  public boolean isStalled(long here, long elsewhere) {
+  public boolean isStalled(long localIndex, long majorityIndex) {
     long nowNanos = time.monotonicNanos();
-    if (elsewhere <= here) {
+    if (majorityIndex <= localIndex) {
       reset();
       return false;
     }
-    if (here != flushed) {
-      flushed = here;
+    if (localIndex != flushed) {
+      flushed = localIndex;
       sinceNanos = nowNanos;
       return false;
     }
@@ -63,6 +63,6 @@ public final class StalledLogCheck {
 
   /** Resets the check, because no member is ahead or this member does not lead. */
   public void reset() {
-    flushed = NOWHERE;
+    flushed = UNSET;
   }
 }

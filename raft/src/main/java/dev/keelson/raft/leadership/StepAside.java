@@ -22,15 +22,15 @@ public final class StepAside {
   private final Loop loop;
   private final Group group;
   private final long selfId;
-  private final long electionTurns;
+  private final long electionTicks;
   private final Map<Long, Fitness> others = new HashMap<>();
   private final Set<Long> queried = new HashSet<>();
   private volatile Participation participation = Participation.NORMAL;
   private boolean isWitness;
   private boolean isDiskShort;
-  private boolean stays;
-  private long turnsWithoutMajority;
-  private long turnsUntilHandOver;
+  private boolean mustStay;
+  private long ticksWithoutMajority;
+  private long ticksUntilHandOver;
 
   /** This member's view of the others. */
   public interface Group {
@@ -45,20 +45,20 @@ public final class StepAside {
   }
 
   /** The duration of an election is counted in ticks, so that a stall of this member does not count. */
-  public StepAside(Loop loop, Group group, long selfId, long electionTurns) {
+  public StepAside(Loop loop, Group group, long selfId, long electionTicks) {
     this.loop = loop;
     this.group = group;
     this.selfId = selfId;
-    this.electionTurns = electionTurns;
+    this.electionTicks = electionTicks;
   }
 
   public void avoidLeadership() {
     isWitness = true;
   }
 
-  public void reportDisk(boolean isShort, boolean stays) {
-    isDiskShort = isShort;
-    this.stays = stays;
+  public void reportDisk(boolean lowOnSpace, boolean mustStay) {
+    isDiskShort = lowOnSpace;
+    this.mustStay = mustStay;
   }
 
   public Participation participation() {
@@ -76,16 +76,16 @@ public final class StepAside {
   }
 
   /** Must be called regularly. */
-  public void turn() {
+  public void tick() {
     loop.assertOwned();
     Set<Long> voters = group.voters();
     boolean leads = group.status().leaderId() == selfId;
     boolean yields = isDiskShort || (isWitness && leads);
     others.keySet().removeIf(id -> !yields || !voters.contains(id));
     participation = decide(voters, leads);
-    turnsUntilHandOver = Math.max(0, turnsUntilHandOver - 1);
+    ticksUntilHandOver = Math.max(0, ticksUntilHandOver - 1);
     if (yields) {
-      if (leads && turnsUntilHandOver == 0) {
+      if (leads && ticksUntilHandOver == 0) {
         handOver();
       }
       voters.stream().filter(id -> id != selfId).forEach(this::query);
@@ -93,10 +93,10 @@ public final class StepAside {
   }
 
   private Participation decide(Set<Long> voters, boolean leads) {
-    boolean isSpare = Fitness.suffice(others.values(), voters.size());
-    turnsWithoutMajority = isDiskShort && !isSpare ? turnsWithoutMajority + 1 : 0;
+    boolean isSpare = Fitness.formMajority(others.values(), voters.size());
+    ticksWithoutMajority = isDiskShort && !isSpare ? ticksWithoutMajority + 1 : 0;
     boolean votes = voters.contains(selfId);
-    if ((votes && voters.size() < 3) || turnsWithoutMajority > electionTurns) {
+    if ((votes && voters.size() < 3) || ticksWithoutMajority > electionTicks) {
       // A learner must raise no alarm. It does not stay aside either, because it may have missed its promotion.
       return votes ? Participation.NEEDED : Participation.NORMAL;
     }
@@ -104,7 +104,7 @@ public final class StepAside {
       return Participation.NORMAL;
     }
     if (isSpare || participation == Participation.ASIDE) {
-      return leads || stays ? Participation.LEAVING : Participation.ASIDE;
+      return leads || mustStay ? Participation.LEAVING : Participation.ASIDE;
     }
     return participation;
   }
@@ -113,7 +113,7 @@ public final class StepAside {
   private void handOver() {
     Set<Long> successors = Fitness.successors(others, isWitness);
     if (!successors.isEmpty()) {
-      turnsUntilHandOver = electionTurns;
+      ticksUntilHandOver = electionTicks;
       LOG.info("transferring leadership, because this member is {}", isWitness ? "a witness" : "short of disk space");
       var _ = group.handOver(successors);
     }

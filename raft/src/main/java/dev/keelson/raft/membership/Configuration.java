@@ -28,18 +28,18 @@ public record Configuration(Set<Long> voters, Set<Long> learners, boolean settle
    * <p>A promoted learner leaves and joins again as a voter, because Ratis cannot elect a leader while the same member
    * is a learner in the old configuration and a voter in the new one.
    *
-   * @param present running members outside of the configuration
+   * @param running running members outside of the configuration
    * @return this one if there is nothing to do
    */
-  Configuration towards(Collection<Member> members, Set<Long> present) {
+  Configuration nextStep(Collection<Member> members, Set<Long> running) {
     Set<Long> wanted = members.stream().map(Member::id).collect(Collectors.toSet());
     Set<Long> learning = members.stream().filter(Member::learner).map(Member::id).collect(Collectors.toSet());
-    Configuration fewer = new Configuration(both(voters, wanted), both(learners, learning), settled);
+    Configuration fewer = new Configuration(intersection(voters, wanted), intersection(learners, learning), settled);
     if (!fewer.equals(this)) {
       return fewer;
     }
     for (Member member : members) {
-      if (!has(member.id()) && present.contains(member.id())) {
+      if (!has(member.id()) && running.contains(member.id())) {
         return with(member);
       }
     }
@@ -53,7 +53,7 @@ public record Configuration(Set<Long> voters, Set<Long> learners, boolean settle
     return new Configuration(nextVoters, nextLearners, settled);
   }
 
-  private static Set<Long> both(Set<Long> one, Set<Long> other) {
+  private static Set<Long> intersection(Set<Long> one, Set<Long> other) {
     Set<Long> both = new TreeSet<>(one);
     both.retainAll(other);
     return both;

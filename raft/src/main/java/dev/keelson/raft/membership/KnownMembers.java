@@ -22,8 +22,8 @@ public final class KnownMembers {
     members.stream().filter(member -> !member.clientUrls().isEmpty()).map(Member::id).forEach(known::add);
   }
 
-  /** Responds to a {@link BlankMemberCheck} with one byte: 1 if the member has run before. */
-  public byte[] answer(byte[] memberId) {
+  /** Responds to a {@link EmptyMemberCheck} with one byte: 1 if the member has run before. */
+  public byte[] respond(byte[] memberId) {
     return new byte[] {(byte) (known.contains(ByteBuffer.wrap(memberId).getLong()) ? 1 : 0)};
   }
 }

@@ -24,7 +24,7 @@ public final class MemberRemoval {
   private final LeadershipListener listener;
   private long outSinceNanos;
   private boolean out;
-  private boolean gone;
+  private boolean reported;
 
   public MemberRemoval(Time time, long selfId, Links links, PeerListener peerListener, LeadershipListener listener) {
     this.time = time;
@@ -35,11 +35,11 @@ public final class MemberRemoval {
   }
 
   /** Must be called regularly. */
-  public void turn(Configuration now, Set<Long> removed) {
+  public void tick(Configuration now, Set<Long> removed) {
     if (now.settled()) {
-      Set<Long> away = removed.stream().filter(id -> !now.has(id)).collect(Collectors.toSet());
-      peerListener.expel(away);
-      links.drop(away);
+      Set<Long> departed = removed.stream().filter(id -> !now.has(id)).collect(Collectors.toSet());
+      peerListener.setRemoved(departed);
+      links.drop(departed);
     }
     boolean outNow = removed.contains(selfId) && (!now.has(selfId) || now.voters().equals(Set.of(selfId)));
     if (outNow && !out) {
@@ -53,9 +53,9 @@ public final class MemberRemoval {
 
   /** Reports this member's removal to the listener, once. */
   public void reportRemoval() {
-    if (!gone) {
-      gone = true;
-      listener.expelled();
+    if (!reported) {
+      reported = true;
+      listener.removedFromCluster();
     }
   }
 }

@@ -31,10 +31,10 @@ public final class MembershipReconciler {
   private final long selfId;
   private final Links links;
   private final Group group;
-  private final Set<Long> present = new HashSet<>();
+  private final Set<Long> running = new HashSet<>();
   private final Set<Long> probed = new HashSet<>();
   private boolean stepping;
-  private long restUntilNanos;
+  private long pausedUntilNanos;
 
   /** The operations that this class needs from Raft. */
   public interface Group {
@@ -51,18 +51,18 @@ public final class MembershipReconciler {
     this.selfId = selfId;
     this.links = links;
     this.group = group;
-    this.restUntilNanos = time.monotonicNanos();
+    this.pausedUntilNanos = time.monotonicNanos();
   }
 
   /** Must be called regularly on the leader. */
-  public void turn(Configuration now, List<Member> members) {
+  public void tick(Configuration now, List<Member> members) {
     loop.assertOwned();
-    if (stepping || !now.settled() || members.isEmpty() || restUntilNanos - time.monotonicNanos() > 0) {
+    if (stepping || !now.settled() || members.isEmpty() || pausedUntilNanos - time.monotonicNanos() > 0) {
       return;
     }
-    present.removeIf(now::has);
-    members.stream().map(Member::id).filter(id -> !now.has(id) && !present.contains(id)).forEach(this::probe);
-    Configuration next = now.towards(members, present);
+    running.removeIf(now::has);
+    members.stream().map(Member::id).filter(id -> !now.has(id) && !running.contains(id)).forEach(this::probe);
+    Configuration next = now.nextStep(members, running);
     if (!next.equals(now) && !next.voters().isEmpty()) {
       step(next);
     }
@@ -74,15 +74,15 @@ public final class MembershipReconciler {
     LOG.info(stays ? "changing the Raft configuration to {}"
         : "transferring leadership, because this member is not a voter in the next Raft configuration: {}", next);
     var _ = (stays ? group.configure(next) : group.handOver(next.voters()))
-        .whenComplete((_, failed) -> loop.post(() -> stepped(failed)));
+        .whenComplete((_, failed) -> loop.post(() -> onStepDone(failed)));
   }
 
-  private void stepped(@Nullable Throwable failed) {
+  private void onStepDone(@Nullable Throwable failed) {
     stepping = false;
     if (failed != null) {
       LOG.warn("failed to change the Raft configuration; will retry: {}", failed.toString());
-      present.clear();
-      restUntilNanos = time.monotonicNanos() + PAUSE.toNanos();
+      running.clear();
+      pausedUntilNanos = time.monotonicNanos() + PAUSE.toNanos();
     }
   }
 
@@ -92,7 +92,7 @@ public final class MembershipReconciler {
       var _ = links.probe(memberId).whenComplete((_, absent) -> loop.post(() -> {
         probed.remove(memberId);
         if (absent == null) {
-          present.add(memberId);
+          running.add(memberId);
         }
       }));
     }

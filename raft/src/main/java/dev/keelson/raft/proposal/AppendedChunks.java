@@ -15,7 +15,7 @@ final class AppendedChunks {
   private long term;
 
   /** Forgets all chunks when the term changes, because their term alone then gets them refused. */
-  void enter(long current) {
+  void setTerm(long current) {
     if (current != term) {
       term = current;
       byOrigin.clear();

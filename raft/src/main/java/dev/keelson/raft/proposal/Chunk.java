@@ -30,7 +30,7 @@ public record Chunk(long term, long origin, long number, int count, Bytes propos
         Bytes.wrap(Arrays.copyOfRange(bytes, HEAD_BYTES, bytes.length)));
   }
 
-  public enum Answer {
+  public enum Result {
     /** It is in the leader's log, in the chunk's term. It may still be replaced by a later leader. */
     APPENDED(1),
     /** It is not in the log and will not be: this member did not lead in that term, or its queue is full. */
@@ -38,7 +38,7 @@ public record Chunk(long term, long origin, long number, int count, Bytes propos
 
     private final byte code;
 
-    Answer(int code) {
+    Result(int code) {
       this.code = (byte) code;
     }
 
@@ -46,7 +46,7 @@ public record Chunk(long term, long origin, long number, int count, Bytes propos
       return new byte[] {code};
     }
 
-    public static Answer of(byte[] bytes) {
+    public static Result of(byte[] bytes) {
       return bytes.length == 1 && bytes[0] == APPENDED.code ? APPENDED : REFUSED;
     }
   }

@@ -38,7 +38,7 @@ final class Forwarder {
     this.proposer = proposer;
   }
 
-  void turn(MemberRole.Following to) {
+  void sendPending(MemberRole.Following to) {
     if (to.term() != term) {
       term = to.term();
       inFlight = 0;
@@ -73,22 +73,22 @@ final class Forwarder {
   private void send(Sending sending) {
     inFlight++;
     lastCommands = sending.proposals.size();
-    loop.deliver(target.forward(sending.to.leaderId(), sending.chunk), (answer, _) -> answered(sending, answer));
+    loop.deliver(target.forward(sending.to.leaderId(), sending.chunk), (result, _) -> onResult(sending, result));
   }
 
-  private void answered(Sending sending, Chunk.@Nullable Answer answer) {
+  private void onResult(Sending sending, Chunk.@Nullable Result result) {
     if (sending.to.term() == term) {
       inFlight--;
     }
-    if (answer == null || (answer == Chunk.Answer.REFUSED && sending.repeated)) {
+    if (result == null || (result == Chunk.Result.REFUSED && sending.repeated)) {
       // After a lost response, a refusal is not final: the first copy may still arrive.
       uncertain.add(sending.repeat());
       pause();
-    } else if (answer == Chunk.Answer.REFUSED) {
-      proposer.takeBack(sending.proposals, sending.to.term());
+    } else if (result == Chunk.Result.REFUSED) {
+      proposer.requeueRefused(sending.proposals, sending.to.term());
       pause();
     }
-    proposer.turn();
+    proposer.sendPending();
   }
 
   private void pause() {
@@ -99,7 +99,7 @@ final class Forwarder {
     loop.after(Limits.RETRY_DELAY, () -> {
       pausing = false;
       if (leadership.memberRole() instanceof MemberRole.Following to) {
-        turn(to);
+        sendPending(to);
       }
     });
   }

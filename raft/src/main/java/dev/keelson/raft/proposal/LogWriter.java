@@ -38,25 +38,25 @@ public final class LogWriter {
   }
 
   /** Queues a follower's chunk for the next entry. */
-  public CompletableFuture<Chunk.Answer> offer(Chunk chunk) {
+  public CompletableFuture<Chunk.Result> offer(Chunk chunk) {
     loop.assertOwned();
     if (chunks.size() >= Limits.CHUNKS_WAITING_MAX) {
-      return CompletableFuture.completedFuture(Chunk.Answer.REFUSED);
+      return CompletableFuture.completedFuture(Chunk.Result.REFUSED);
     }
     Waiting waiting = new Waiting(chunk, new CompletableFuture<>());
     chunks.add(waiting);
-    turn();
+    writePending();
     return waiting.answer;
   }
 
-  public void turn() {
+  public void writePending() {
     loop.assertOwned();
     if (!(leadership.memberRole() instanceof MemberRole.Leading(long term))) {
-      chunks.forEach(waiting -> waiting.answer.complete(Chunk.Answer.REFUSED));
+      chunks.forEach(waiting -> waiting.answer.complete(Chunk.Result.REFUSED));
       chunks.clear();
       return;
     }
-    appended.enter(term);
+    appended.setTerm(term);
     while (!inFlight.isEmpty() && inFlight.getFirst().isDone()) {
       inFlight.removeFirst();
     }
@@ -99,32 +99,32 @@ public final class LogWriter {
   private void append(Draft draft) {
     LeaderLog.Appending appending = log.append(draft.term, EntryCodec.entry(draft.parts));
     if (!appending.appended()) {
-      own.takeBack(draft.proposals, draft.term);
+      own.requeueRefused(draft.proposals, draft.term);
       draft.taken.forEach(waiting -> appended.forget(waiting.chunk));
-      draft.answer(Chunk.Answer.REFUSED);
+      draft.completeAll(Chunk.Result.REFUSED);
       pause();
       return;
     }
     inFlight.add(appending.settled());
     lastCommands = draft.commands;
-    draft.answer(Chunk.Answer.APPENDED);
+    draft.completeAll(Chunk.Result.APPENDED);
   }
 
   private void settled() {
     awaitsSettling = false;
-    turn();
+    writePending();
   }
 
   private void pause() {
     pausing = true;
     loop.after(Limits.RETRY_DELAY, () -> {
       pausing = false;
-      own.turn();
-      turn();
+      own.sendPending();
+      writePending();
     });
   }
 
-  private record Waiting(Chunk chunk, CompletableFuture<Chunk.Answer> answer) {}
+  private record Waiting(Chunk chunk, CompletableFuture<Chunk.Result> answer) {}
 
   /** The next entry, while it is put together. */
   private final class Draft {
@@ -153,9 +153,9 @@ public final class LogWriter {
       while (!chunks.isEmpty() && fits(chunks.peek().chunk)) {
         Waiting next = chunks.remove();
         if (next.chunk.term() != term) {
-          next.answer.complete(Chunk.Answer.REFUSED);
+          next.answer.complete(Chunk.Result.REFUSED);
         } else if (!appended.remember(next.chunk)) {
-          next.answer.complete(Chunk.Answer.APPENDED); // it had arrived; only the response was lost
+          next.answer.complete(Chunk.Result.APPENDED); // it had arrived; only the response was lost
         } else {
           taken.add(next);
           add(next.chunk.proposals().array(), next.chunk.count());
@@ -174,7 +174,7 @@ public final class LogWriter {
       commands += count;
     }
 
-    private void answer(Chunk.Answer answer) {
+    private void completeAll(Chunk.Result answer) {
       taken.forEach(waiting -> waiting.answer.complete(answer));
     }
   }

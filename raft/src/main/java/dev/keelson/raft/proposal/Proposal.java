@@ -16,8 +16,8 @@ public final class Proposal {
   private final long onlyTerm;
   private final Deadline deadline;
   private final CompletableFuture<Reply> reply = new CompletableFuture<>();
-  private long handedTerm = UNSENT; // only the loop uses it
-  private long handedNanos; // the loop writes it before the append, and the applying thread reads it afterwards
+  private long sentTerm = UNSENT; // only the loop uses it
+  private long sentNanos; // the loop writes it before the append, and the applying thread reads it afterwards
 
   Proposal(long id, byte[] command, long onlyTerm, Deadline deadline) {
     this.id = id;
@@ -42,8 +42,8 @@ public final class Proposal {
     return deadline.startedNanos();
   }
 
-  long handedNanos() {
-    return handedNanos;
+  long sentNanos() {
+    return sentNanos;
   }
 
   Deadline deadline() {
@@ -56,24 +56,24 @@ public final class Proposal {
   }
 
   /** Whether some leader may have it. */
-  boolean isHanded() {
-    return handedTerm != UNSENT;
+  boolean isSent() {
+    return sentTerm != UNSENT;
   }
 
-  boolean isHandedIn(long term) {
-    return handedTerm == term;
+  boolean isSentIn(long term) {
+    return sentTerm == term;
   }
 
-  boolean isHandedBefore(long term) {
-    return isHanded() && handedTerm < term;
+  boolean isSentBefore(long term) {
+    return isSent() && sentTerm < term;
   }
 
-  void hand(long term, long nowNanos) {
-    handedTerm = term;
-    handedNanos = nowNanos;
+  void markSent(long term, long nowNanos) {
+    sentTerm = term;
+    sentNanos = nowNanos;
   }
 
-  void takeBack() {
-    handedTerm = UNSENT;
+  void markUnsent() {
+    sentTerm = UNSENT;
   }
 }

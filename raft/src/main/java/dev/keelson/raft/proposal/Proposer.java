@@ -26,26 +26,26 @@ import java.util.function.Predicate;
 public final class Proposer {
   private final Loop loop;
   private final Time time;
-  private final ProposalBook book;
+  private final PendingProposals pending;
   private final Leadership leadership;
   private final Forwarder forwarder;
   private final Inbox<Proposal> inbox;
   private final Deque<Proposal> unsent = new ArrayDeque<>();
-  private Runnable localTurn = () -> {};
+  private Runnable leaderAction = () -> {};
 
   public Proposer(
-      Loop loop, Time time, ProposalBook book, Leadership leadership, ForwardTarget target, long selfId) {
+      Loop loop, Time time, PendingProposals pending, Leadership leadership, ForwardTarget target, long selfId) {
     this.loop = loop;
     this.time = time;
-    this.book = book;
+    this.pending = pending;
     this.leadership = leadership;
     this.forwarder = new Forwarder(loop, leadership, target, selfId, this);
-    this.inbox = new Inbox<>(loop, unsent::add, this::turn);
+    this.inbox = new Inbox<>(loop, unsent::add, this::sendPending);
   }
 
   /** Sets the action that writes proposals while this member leads. Must be called before anything is sent. */
-  public void whileLeading(Runnable turn) {
-    localTurn = turn;
+  public void whileLeading(Runnable action) {
+    leaderAction = action;
   }
 
   public CompletableFuture<Reply> propose(byte[] command, Duration timeout, Duration grace) {
@@ -58,18 +58,18 @@ public final class Proposer {
   }
 
   private CompletableFuture<Reply> open(byte[] command, long onlyTerm, Deadline deadline) {
-    return book.open(command, onlyTerm, deadline)
+    return pending.open(command, onlyTerm, deadline)
         .map(this::enqueue)
         .orElseGet(() -> CompletableFuture.failedFuture(
             new ReplicationException(Kind.TOO_MANY_REQUESTS, "too many pending proposals")));
   }
 
   /** Sends what can be sent now. Called when the leader changes, or a queue has space again. */
-  public void turn() {
+  public void sendPending() {
     loop.assertOwned();
     switch (leadership.memberRole()) {
-      case MemberRole.Leading _ -> localTurn.run();
-      case MemberRole.Following following -> forwarder.turn(following);
+      case MemberRole.Leading _ -> leaderAction.run();
+      case MemberRole.Following following -> forwarder.sendPending(following);
       case MemberRole.Leaderless _ -> { } // they wait for a leader until their deadlines, as in etcd
     }
   }
@@ -77,30 +77,30 @@ public final class Proposer {
   /** Resends the pending proposals of earlier terms, once an entry of {@code term} has been applied here. */
   public void termApplied(long term) {
     loop.assertOwned();
-    requeue(book.all(), proposal -> proposal.isHandedBefore(term));
-    turn();
+    requeue(pending.all(), proposal -> proposal.isSentBefore(term));
+    sendPending();
   }
 
   /** Fails the sent proposals after a checkpoint was installed, because it may or may not contain them. */
   public void stateReplaced() {
     loop.assertOwned();
-    book.all().stream().filter(Proposal::isHanded).forEach(proposal ->
-        book.fail(proposal, Kind.TIMED_OUT, "this member installed a checkpoint; the outcome is unknown"));
+    pending.all().stream().filter(Proposal::isSent).forEach(proposal ->
+        pending.fail(proposal, Kind.TIMED_OUT, "this member installed a checkpoint; the outcome is unknown"));
   }
 
   /** Fails the proposals whose deadline has passed. */
-  public void sweep() {
+  public void expireOverdue() {
     loop.assertOwned();
     long now = time.monotonicNanos();
     long leaderless = leadership.leaderlessNanos(now);
-    book.all().stream().filter(proposal -> proposal.deadline().hasPassed(now, leaderless)).forEach(this::expire);
+    pending.all().stream().filter(proposal -> proposal.deadline().hasPassed(now, leaderless)).forEach(this::expire);
     unsent.removeIf(proposal -> proposal.reply().isDone());
   }
 
   public void stop() {
     loop.assertOwned();
     unsent.clear();
-    book.all().forEach(proposal -> book.fail(proposal, Kind.STOPPED, "this member is stopping"));
+    pending.all().forEach(proposal -> pending.fail(proposal, Kind.STOPPED, "this member is stopping"));
   }
 
   boolean hasUnsent() {
@@ -123,10 +123,10 @@ public final class Proposer {
       }
       unsent.remove();
       if (!next.isFor(term)) {
-        book.fail(next, Kind.LEADER_CHANGED, "the leader changed before the proposal was appended");
+        pending.fail(next, Kind.LEADER_CHANGED, "the leader changed before the proposal was appended");
       } else if (!next.reply().isDone()) {
         bytes += EntryCodec.bytes(next);
-        next.hand(term, now);
+        next.markSent(term, now);
         taken.add(next);
       }
     }
@@ -137,14 +137,14 @@ public final class Proposer {
    * Requeues proposals that were not appended in {@code term}. A leader can report that after the next term has begun;
    * proposals already sent to the new leader, or queued for it, must not be sent twice.
    */
-  void takeBack(List<Proposal> refused, long term) {
-    requeue(refused, proposal -> proposal.isHandedIn(term));
+  void requeueRefused(List<Proposal> refused, long term) {
+    requeue(refused, proposal -> proposal.isSentIn(term));
   }
 
   private void requeue(List<Proposal> proposals, Predicate<Proposal> which) {
     for (Proposal proposal : proposals) {
-      if (which.test(proposal) && book.holds(proposal.id())) {
-        proposal.takeBack();
+      if (which.test(proposal) && pending.isPending(proposal.id())) {
+        proposal.markUnsent();
         unsent.addLast(proposal);
       }
     }
@@ -157,10 +157,10 @@ public final class Proposer {
 
   private void expire(Proposal proposal) {
     boolean leaderless = leadership.memberRole() instanceof MemberRole.Leaderless;
-    if (!proposal.isHanded() && leaderless) {
-      book.fail(proposal, Kind.NO_LEADER, "timed out waiting for a leader");
+    if (!proposal.isSent() && leaderless) {
+      pending.fail(proposal, Kind.NO_LEADER, "timed out waiting for a leader");
     } else {
-      book.fail(proposal, leadership.timeoutKind(proposal.startedNanos()),
+      pending.fail(proposal, leadership.timeoutKind(proposal.startedNanos()),
           "timed out waiting for the proposal to be applied");
     }
   }

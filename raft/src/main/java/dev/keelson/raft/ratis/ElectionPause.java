@@ -22,7 +22,7 @@ final class ElectionPause {
   }
 
   /** Must be called regularly; a request that has failed is repeated. */
-  void turn(boolean votes) {
+  void tick(boolean votes) {
     if (!paused.isDone() || paused.join() != votes
         || division.getInfo().getLifeCycleState() != LifeCycle.State.RUNNING) {
       return;

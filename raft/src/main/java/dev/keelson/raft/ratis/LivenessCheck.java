@@ -13,14 +13,14 @@ import java.time.Duration;
  * asked.
  */
 final class LivenessCheck {
-  private static final Duration OTHERS_ANSWER_MAX = Duration.ofSeconds(3);
+  private static final Duration PEER_RESPONSE_TIMEOUT = Duration.ofSeconds(3);
 
   private final Time time;
   private final Links links;
   private final FaultHandler faults;
   private boolean stopped;
-  private boolean silent;
-  private long silentSinceNanos;
+  private boolean down;
+  private long downSinceNanos;
 
   LivenessCheck(Time time, Links links, FaultHandler faults) {
     this.time = time;
@@ -29,15 +29,15 @@ final class LivenessCheck {
   }
 
   /** Must be called regularly. */
-  void turn(boolean alive) {
+  void tick(boolean alive) {
     if (alive || stopped) {
       return;
     }
-    if (!silent) {
-      silent = true;
-      silentSinceNanos = time.monotonicNanos();
+    if (!down) {
+      down = true;
+      downSinceNanos = time.monotonicNanos();
       links.probe();
-    } else if (time.monotonicNanos() - silentSinceNanos > OTHERS_ANSWER_MAX.toNanos()) {
+    } else if (time.monotonicNanos() - downSinceNanos > PEER_RESPONSE_TIMEOUT.toNanos()) {
       stopped = true;
       faults.fault("the Raft log has stopped", new IllegalStateException("it cannot be read or written; see the"
           + " preceding log lines for the cause. Restart this member: it will recover or report the damaged file"));

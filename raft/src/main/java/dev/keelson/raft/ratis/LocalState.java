@@ -24,7 +24,7 @@ record LocalState(ApplierGate gate, LogFiles files, LogFiles.Contents contents, 
   /** @throws IOException when the directory is not this member's, or is broken */
   static LocalState recover(ReplicaSettings settings, Applier applier) throws IOException {
     LogPosition flushed = applier.applied();
-    Path markFile = AppliedMark.beside(settings.checkpoints());
+    Path markFile = AppliedMark.pathNextTo(settings.checkpoints());
     AppliedMark.Content before = AppliedMark.read(markFile);
     LogFiles files = RatisNode.files(settings);
     boolean alone = settings.start() == ReplicaSettings.Start.ALONE;
@@ -40,12 +40,12 @@ record LocalState(ApplierGate gate, LogFiles files, LogFiles.Contents contents, 
             + " mount the disk of its log, or set the --wal-dir that it used before; to start without the newest"
             + " writes, remove %s").formatted(before.applied().index(), settings.directory(), markFile));
       }
-      SoleVoter.impose(settings, flushed, contents.next());
+      SoleVoter.writeConfiguration(settings, flushed, contents.next());
     }
     LogPosition goal = replay.run(new ApplierGate(applier));
     AppliedMark mark = AppliedMark.open(markFile, later(applier.applied(), before.applied()));
     Staging staging = new Staging(settings.checkpoints());
-    staging.sweep(settings.directory());
+    staging.removeLeftovers(settings.directory());
     return new LocalState(new ApplierGate(applier, mark::applied), files, contents, staging, !files.exists(),
         applier.applied().index() > flushed.index(), mark, goal);
   }

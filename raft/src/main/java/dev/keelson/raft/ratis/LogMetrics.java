@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 public final class LogMetrics extends MetricRegistries {
   private static final Logger LOG = LoggerFactory.getLogger(LogMetrics.class);
   private static final String SYNC_TIMER = "syncTime";
-  private static final Duration SYNC_MAX = Duration.ofSeconds(1);
+  private static final Duration SLOW_SYNC = Duration.ofSeconds(1);
   private static final Timekeeper.Context DROPPED = () -> 0;
 
   private final Map<MetricRegistryInfo, Registry> registries = new ConcurrentHashMap<>();
@@ -104,7 +104,7 @@ public final class LogMetrics extends MetricRegistries {
         return () -> {
           long taken = time.monotonicNanos() - started;
           times.add(taken);
-          if (taken > SYNC_MAX.toNanos()) { // operators search for etcd's words
+          if (taken > SLOW_SYNC.toNanos()) { // operators search for etcd's words
             LOG.warn("slow fdatasync of the Raft log: {} ms", Duration.ofNanos(taken).toMillis());
           }
           return taken;

@@ -63,9 +63,9 @@ final class LogReplay {
     long to = soleVoter ? lastIndex : committedIndex;
     try {
       files.read(from, to, entry -> apply(gate, entry));
-    } catch (RuntimeException broken) {
-      throw new IOException("entry " + (gate.applied().index() + 1) + " cannot be applied: " + broken.getMessage(),
-          broken);
+    } catch (RuntimeException failure) {
+      throw new IOException("entry " + (gate.applied().index() + 1) + " cannot be applied: " + failure.getMessage(),
+          failure);
     }
     if (lacksAppliedEntries(gate.applied())) {
       LOG.warn("this member had applied entry {}, but its log and its state end with entry {}",

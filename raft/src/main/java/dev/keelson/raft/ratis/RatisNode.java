@@ -47,11 +47,11 @@ import org.apache.ratis.util.ProtoUtils;
 /** Wraps a Ratis server with its single group. Thread-safe, unless a method says otherwise. */
 final class RatisNode implements AutoCloseable {
   /** The first half of the group's UUID, the second is the cluster id. */
-  private static final long GROUP_MARK = 0x6b65_656c_736f_6e00L;
+  private static final long GROUP_ID_PREFIX = 0x6b65_656c_736f_6e00L;
 
   private final RaftServer server;
   private final RaftServer.Division division;
-  private final LogMachine machine;
+  private final RatisStateMachine machine;
   private final PeerRpc.Parts parts;
   private final Path directory;
   private final ClientId client = ClientId.randomId();
@@ -60,7 +60,7 @@ final class RatisNode implements AutoCloseable {
   private final AtomicLong nextCall = new AtomicLong(1);
 
   private RatisNode(
-      RaftServer server, RaftServer.Division division, LogMachine machine, PeerRpc.Parts parts, Path directory) {
+      RaftServer server, RaftServer.Division division, RatisStateMachine machine, PeerRpc.Parts parts, Path directory) {
     this.server = server;
     this.division = division;
     this.machine = machine;
@@ -72,7 +72,7 @@ final class RatisNode implements AutoCloseable {
 
   /** Creates the server, which neither opens its log nor calls the machine before {@link #start}. */
   static RatisNode create(
-      ReplicaSettings settings, LogMachine machine, PeerRpc.Parts parts, LogFiles.Contents contents)
+      ReplicaSettings settings, RatisStateMachine machine, PeerRpc.Parts parts, LogFiles.Contents contents)
       throws IOException {
     ExitUtils.disableSystemExit(); // otherwise a failed bind exits the process silently
     RatisInternals.requireAll();
@@ -89,12 +89,12 @@ final class RatisNode implements AutoCloseable {
         .build();
     try {
       RaftServer.Division division = server.getDivision(group);
-      parts.steps().takeOver(division, machine::onLogWorker);
-      parts.appenders().lead(division);
+      parts.steps().install(division, machine::onLogWorker);
+      parts.appenders().setDivision(division);
       return new RatisNode(server, division, machine, parts, settings.directory());
     } catch (IOException | RuntimeException refused) {
       server.close();
-      throw doesNotStart(settings.directory(), refused);
+      throw startFailure(settings.directory(), refused);
     }
   }
 
@@ -102,9 +102,9 @@ final class RatisNode implements AutoCloseable {
   void start() throws IOException {
     try {
       parts.peerListener().open(parts.listen());
-    } catch (IOException taken) {
+    } catch (IOException bindFailure) {
       server.close();
-      throw taken;
+      throw bindFailure;
     }
     try {
       RatisInternals.ignorePauses(server);
@@ -115,11 +115,11 @@ final class RatisNode implements AutoCloseable {
     } catch (IOException | RuntimeException refused) {
       server.close();
       parts.peerListener().close();
-      throw doesNotStart(directory, refused);
+      throw startFailure(directory, refused);
     }
   }
 
-  private static IOException doesNotStart(Path directory, Exception cause) {
+  private static IOException startFailure(Path directory, Exception cause) {
     return new IOException("failed to start the Raft log in %s: %s".formatted(directory, cause), cause);
   }
 
@@ -175,7 +175,7 @@ final class RatisNode implements AutoCloseable {
 
   /** Only the replica's loop may call this. */
   void pauseElectionsUnlessVoter() {
-    electionPause.turn(division.getRaftConf().getPeer(division.getId(), RaftPeerRole.FOLLOWER) != null);
+    electionPause.tick(division.getRaftConf().getPeer(division.getId(), RaftPeerRole.FOLLOWER) != null);
   }
 
   void campaign() {
@@ -216,7 +216,7 @@ final class RatisNode implements AutoCloseable {
   CompletableFuture<Void> transferLeadership(long memberId, Duration timeout) {
     TransferLeadershipRequest request = new TransferLeadershipRequest(client, division.getId(),
         groupId(), nextCall.getAndIncrement(), MemberIds.of(memberId), timeout.toMillis());
-    return appends.during(() -> {
+    return appends.pauseDuring(() -> {
       try {
         return server.transferLeadershipAsync(request).thenAccept(RatisNode::requireSuccess);
       } catch (IOException refused) {
@@ -225,8 +225,8 @@ final class RatisNode implements AutoCloseable {
     });
   }
 
-  void durableTo(LogPosition position) {
-    machine.durableTo(position);
+  void markDurable(LogPosition position) {
+    machine.markDurable(position);
   }
 
   Histogram syncs() {
@@ -270,7 +270,7 @@ final class RatisNode implements AutoCloseable {
   }
 
   static UUID group(long clusterId) {
-    return new UUID(GROUP_MARK, clusterId);
+    return new UUID(GROUP_ID_PREFIX, clusterId);
   }
 
   private static List<RaftPeer> initialPeers(ReplicaSettings settings) {

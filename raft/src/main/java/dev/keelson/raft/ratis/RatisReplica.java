@@ -1,15 +1,15 @@
 package dev.keelson.raft.ratis;
 
 import dev.keelson.base.time.Time;
-import dev.keelson.raft.AppendFigures;
+import dev.keelson.raft.AppendStats;
 import dev.keelson.raft.MemberLoss;
 import dev.keelson.raft.Participation;
-import dev.keelson.raft.PeerFigures;
+import dev.keelson.raft.PeerStats;
 import dev.keelson.raft.RaftStatus;
 import dev.keelson.raft.Replica;
 import dev.keelson.raft.ReplicaDependencies;
-import dev.keelson.raft.ReplicaFigures;
 import dev.keelson.raft.ReplicaSettings;
+import dev.keelson.raft.ReplicaStats;
 import dev.keelson.raft.ReplicationException;
 import dev.keelson.raft.ReplicationException.Kind;
 import dev.keelson.raft.checkpoint.CheckpointSender;
@@ -48,7 +48,7 @@ public final class RatisReplica implements Replica {
   private static final Logger LOG = LoggerFactory.getLogger(RatisReplica.class);
 
   /** A part of the two seconds that a shutdown may take. */
-  private static final Duration HAND_OVER_MAX = Duration.ofMillis(800);
+  private static final Duration HAND_OVER_TIMEOUT = Duration.ofMillis(800);
   private static final Duration VOTER_POLL = Duration.ofMillis(20);
 
   private final LocalState state;
@@ -95,7 +95,7 @@ public final class RatisReplica implements Replica {
     LogKeeper keeper = new LogKeeper(
         state.gate(), transport.links, state.staging(), settings.snapshotEntries(), dependencies.faults());
     try {
-      transport.listener.supersede(new SupersededMembers(settings.checkpoints().resolveSibling("")).read());
+      transport.listener.setSuperseded(new SupersededMembers(settings.checkpoints().resolveSibling("")).read());
       ReplicaParts parts = new ReplicaParts(settings, dependencies, time, random, state, transport, keeper);
       ReplicaTicker ticker = new ReplicaTicker(settings, dependencies, time, parts, state.contents());
       CheckpointSender sender = new CheckpointSender(dependencies.applier(), state.staging());
@@ -117,7 +117,7 @@ public final class RatisReplica implements Replica {
     try {
       node.start();
       if (state.begins()) {
-        state.files().forceNames(); // the next start requires a log, even if only a checkpoint was received
+        state.files().forceDirectories(); // the next start requires a log, even if only a checkpoint was received
       }
     } catch (IOException | RuntimeException refused) {
       closed.set(true);
@@ -176,8 +176,8 @@ public final class RatisReplica implements Replica {
   }
 
   @Override
-  public CompletableFuture<byte[]> askLeader(byte[] question, Duration timeout) {
-    return isServing() ? parts.questions.ask(question, timeout) : unavailable();
+  public CompletableFuture<byte[]> queryLeader(byte[] query, Duration timeout) {
+    return isServing() ? parts.leaderQueries.submit(query, timeout) : unavailable();
   }
 
   @Override
@@ -191,10 +191,10 @@ public final class RatisReplica implements Replica {
   }
 
   @Override
-  public ReplicaFigures figures() {
-    return new ReplicaFigures(
-        parts.book.failed(),
-        parts.book.size(),
+  public ReplicaStats stats() {
+    return new ReplicaStats(
+        parts.proposals.failed(),
+        parts.proposals.size(),
         parts.leadership.changes(),
         status().leaderId() != 0,
         keeper.flushes(),
@@ -202,23 +202,23 @@ public final class RatisReplica implements Replica {
         node.syncs(),
         sender.sent(),
         keeper.received(),
-        parts.book.writes());
+        parts.proposals.writes());
   }
 
   @Override
-  public Map<Long, PeerFigures> peers() {
-    return transport.links.traffic().figures();
+  public Map<Long, PeerStats> peerStats() {
+    return transport.links.traffic().stats();
   }
 
   @Override
-  public AppendFigures appends() {
-    return transport.traffic.figures();
+  public AppendStats appendStats() {
+    return transport.traffic.stats();
   }
 
   @Override
-  public void members(List<Member> members, Set<Long> removed) {
+  public void setMembers(List<Member> members, Set<Long> removed) {
     transport.loop.post(() -> {
-      if (ticker.members(members, removed)) {
+      if (ticker.setMembers(members, removed)) {
         keeper.save(); // a restart needs the new peer URLs before it can apply the log
       }
     });
@@ -236,7 +236,7 @@ public final class RatisReplica implements Replica {
 
   @Override
   public void onLostMembers(Consumer<Map<Long, MemberLoss>> listener) {
-    parts.failures.addListener(listener);
+    parts.failureDetector.addListener(listener);
   }
 
   @Override
@@ -266,7 +266,7 @@ public final class RatisReplica implements Replica {
     if (memberId == parts.selfId) {
       return CompletableFuture.completedFuture(null);
     }
-    return ticker.group.moveTo(Set.of(memberId), timeout).exceptionallyCompose(
+    return ticker.group.transferTo(Set.of(memberId), timeout).exceptionallyCompose(
         _ -> failed(Kind.TIMED_OUT, "timed out transferring leadership to member %x".formatted(memberId)));
   }
 
@@ -276,8 +276,8 @@ public final class RatisReplica implements Replica {
   }
 
   @Override
-  public void reportDisk(boolean isShort, boolean stays) {
-    transport.loop.post(() -> ticker.stepAside.reportDisk(isShort, stays));
+  public void reportDisk(boolean lowOnSpace, boolean mustStay) {
+    transport.loop.post(() -> ticker.stepAside.reportDisk(lowOnSpace, mustStay));
   }
 
   @Override
@@ -307,8 +307,8 @@ public final class RatisReplica implements Replica {
       if (isRecovered()) {
         state.mark().stopped(state.gate().applied(), node.flushedIndex());
       }
-    } catch (IOException late) {
-      LOG.warn("failed to close the Raft log cleanly", late);
+    } catch (IOException failure) {
+      LOG.warn("failed to close the Raft log cleanly", failure);
     }
     transport.close();
   }
@@ -318,7 +318,7 @@ public final class RatisReplica implements Replica {
       return;
     }
     try {
-      ticker.group.handOver(node.configuration().voters(), HAND_OVER_MAX).get();
+      ticker.group.handOver(node.configuration().voters(), HAND_OVER_TIMEOUT).get();
     } catch (ExecutionException refused) {
       LOG.info("failed to transfer leadership before stopping: {}", String.valueOf(refused.getCause()));
     } catch (InterruptedException _) {

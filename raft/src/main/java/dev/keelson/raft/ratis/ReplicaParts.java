@@ -12,17 +12,17 @@ import dev.keelson.raft.leadership.FailureDetector;
 import dev.keelson.raft.leadership.Leadership;
 import dev.keelson.raft.leadership.MemberRole;
 import dev.keelson.raft.proposal.LogWriter;
-import dev.keelson.raft.proposal.ProposalBook;
+import dev.keelson.raft.proposal.PendingProposals;
 import dev.keelson.raft.proposal.Proposer;
 import dev.keelson.raft.ratis.rpc.ApplyBacklog;
 import dev.keelson.raft.ratis.rpc.AsideGate;
-import dev.keelson.raft.ratis.rpc.FollowerSteps;
+import dev.keelson.raft.ratis.rpc.FollowerExecutor;
 import dev.keelson.raft.ratis.rpc.OldCopyCheck;
 import dev.keelson.raft.ratis.rpc.PeerRpc;
 import dev.keelson.raft.ratis.rpc.WatcherReport;
 import dev.keelson.raft.read.AppliedIndex;
 import dev.keelson.raft.read.ConfirmationRounds;
-import dev.keelson.raft.read.LeaderQuestions;
+import dev.keelson.raft.read.LeaderQuerySender;
 import dev.keelson.raft.read.ReadIndexQueue;
 import dev.keelson.raft.wire.NettyLoop;
 import dev.keelson.store.command.LogPosition;
@@ -34,25 +34,25 @@ import java.util.random.RandomGenerator;
  * Builds Ratis' server and the parts that propose and read through it. The server calls back into these parts, but not
  * before {@link RatisNode#start}. The replica's loop owns the parts; the callbacks are thread-safe.
  */
-final class ReplicaParts implements LogKeeper.Log, LogMachine.Events {
+final class ReplicaParts implements LogKeeper.Log, RatisStateMachine.Events {
   final long selfId;
   final Transport transport;
   final AppliedIndex applied = new AppliedIndex();
   final ApplyBacklog backlog;
   final WatcherReport watchers = new WatcherReport();
   final AsideGate aside = new AsideGate();
-  final ProposalBook book;
+  final PendingProposals proposals;
   final RatisNode node;
   final Leadership leadership;
-  final FailureDetector failures;
+  final FailureDetector failureDetector;
   final ConfirmationRounds rounds;
   final Proposer proposer;
   final ReadIndexQueue reads;
-  final LeaderQuestions questions;
+  final LeaderQuerySender leaderQueries;
   private final LogWriter writer;
   private final LogFiles files;
   private final LogKeeper keeper;
-  private final Progress progress;
+  private final ApplyProgress progress;
 
   ReplicaParts(ReplicaSettings settings, ReplicaDependencies dependencies, Time time, RandomGenerator random,
       LocalState state, Transport transport, LogKeeper keeper) throws IOException {
@@ -64,35 +64,36 @@ final class ReplicaParts implements LogKeeper.Log, LogMachine.Events {
     LogPosition position = state.gate().applied();
     applied.advance(position.index());
     backlog = new ApplyBacklog(loop, applied);
-    book = new ProposalBook(random, time);
-    progress = new Progress(this, keeper);
+    proposals = new PendingProposals(random, time);
+    progress = new ApplyProgress(this, keeper);
 
     FaultHandler faults = dependencies.faults();
-    var machine = new LogMachine(new EntryApplier(state.gate(), book, selfId, progress), position, faults, this, files,
-        transport.failpoints);
+    var machine = new RatisStateMachine(new EntryApplier(state.gate(), proposals, selfId, progress), position, faults,
+        this, files, transport.failpoints);
     node = RatisNode.create(settings, machine, new PeerRpc.Parts(transport.links, transport.listener, settings.listen(),
-        transport.appenders, new FollowerSteps(loop), watchers, backlog, transport.blankMember,
+        transport.appenders, new FollowerExecutor(loop), watchers, backlog, transport.emptyMember,
         new OldCopyCheck(selfId, faults), files, aside), state.contents());
 
-    var calls = new LeaderCalls(transport.links, transport.blankMember);
+    var calls = new LeaderCalls(transport.links, transport.emptyMember);
     leadership = new Leadership(loop, time, node::memberRole, transport.links::isConnected, dependencies.listener(),
         settings.electionTimeout());
-    failures = new FailureDetector(loop, time, new WatchedGroup(leadership, node, transport.links, transport.appenders),
+    failureDetector = new FailureDetector(loop, time,
+        new FailureDetectorGroup(leadership, node, transport.links, transport.appenders),
         selfId, settings.electionTimeout());
     rounds = new ConfirmationRounds(loop, leadership, transport.appenders);
-    proposer = new Proposer(loop, time, book, leadership, calls::forward, selfId);
+    proposer = new Proposer(loop, time, proposals, leadership, calls::forward, selfId);
     writer = new LogWriter(loop, leadership, proposer, node.appends(), selfId);
     reads = new ReadIndexQueue(loop, time, leadership, rounds::confirm, calls::readIndex, applied);
-    questions = new LeaderQuestions(loop, time, leadership, rounds, dependencies.queries(), calls::ask);
+    leaderQueries = new LeaderQuerySender(loop, time, leadership, rounds, dependencies.queries(), calls::queryLeader);
     connect();
   }
 
   /** Rereads the role, and fails the requests that have timed out. */
-  void sweep() {
-    leadership.review(selfId);
-    proposer.sweep();
-    reads.sweep();
-    questions.sweep();
+  void tick() {
+    leadership.refresh(selfId);
+    proposer.expireOverdue();
+    reads.expireOverdue();
+    leaderQueries.expireOverdue();
   }
 
   void participate(Participation participation) {
@@ -104,12 +105,12 @@ final class ReplicaParts implements LogKeeper.Log, LogMachine.Events {
     leadership.resign();
     proposer.stop();
     reads.stop();
-    questions.stop();
+    leaderQueries.stop();
   }
 
   @Override
   public void leadershipChanged() {
-    transport.loop.post(() -> leadership.review(selfId));
+    transport.loop.post(() -> leadership.refresh(selfId));
   }
 
   @Override
@@ -119,12 +120,12 @@ final class ReplicaParts implements LogKeeper.Log, LogMachine.Events {
 
   @Override
   public CompletableFuture<LogPosition> installCheckpoint(long leaderId) {
-    return keeper.install(leaderId, progress::jumped);
+    return keeper.install(leaderId, progress::checkpointInstalled);
   }
 
   @Override
-  public void durableTo(LogPosition position) {
-    node.durableTo(position);
+  public void markDurable(LogPosition position) {
+    node.markDurable(position);
   }
 
   @Override
@@ -133,28 +134,28 @@ final class ReplicaParts implements LogKeeper.Log, LogMachine.Events {
   }
 
   @Override
-  public long needed() {
-    return transport.appenders.needed();
+  public long firstNeededIndex() {
+    return transport.appenders.firstNeededIndex();
   }
 
   @Override
-  public boolean isBeyond(long bytesMax) throws IOException {
-    return files.isBeyond(bytesMax);
+  public boolean exceeds(long bytesMax) throws IOException {
+    return files.exceeds(bytesMax);
   }
 
   private void connect() {
-    transport.appenders.report((member, connection, number, term) ->
-        transport.loop.post(() -> rounds.answered(member, connection, number, term)));
-    proposer.whileLeading(writer::turn);
+    transport.appenders.setResponseListener((member, connection, number, term) ->
+        transport.loop.post(() -> rounds.onResponse(member, connection, number, term)));
+    proposer.whileLeading(writer::writePending);
     leadership.addListener(_ -> node.appends().roleChanged());
     leadership.addListener(_ -> rounds.roleChanged());
     leadership.addListener(this::reconnect);
-    leadership.addListener(_ -> writer.turn());
-    leadership.addListener(_ -> proposer.turn());
+    leadership.addListener(_ -> writer.writePending());
+    leadership.addListener(_ -> proposer.sendPending());
     leadership.addListener(_ -> reads.roleChanged());
-    leadership.addListener(_ -> questions.roleChanged());
-    leadership.addListener(_ -> failures.turn());
-    LeaderCalls.serve(transport.listener, transport.appenders, writer, rounds, questions);
+    leadership.addListener(_ -> leaderQueries.roleChanged());
+    leadership.addListener(_ -> failureDetector.tick());
+    LeaderCalls.serve(transport.listener, transport.appenders, writer, rounds, leaderQueries);
   }
 
   private void reconnect(MemberRole memberRole) {

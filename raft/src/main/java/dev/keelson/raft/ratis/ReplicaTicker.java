@@ -39,7 +39,7 @@ final class ReplicaTicker {
   private final ReplicaParts parts;
   private final Transport transport;
   private final RatisNode node;
-  final OwnGroup group;
+  final GroupControl group;
   final StepAside stepAside;
   private final KnownMembers knownMembers;
   private final MemberRemoval removal;
@@ -55,19 +55,19 @@ final class ReplicaTicker {
     this.parts = parts;
     transport = parts.transport;
     node = parts.node;
-    group = new OwnGroup(parts, time, settings.electionTimeout());
+    group = new GroupControl(parts, time, settings.electionTimeout());
     knownMembers = new KnownMembers(contents.origins(), settings.members());
     removal = new MemberRemoval(time, parts.selfId, transport.links, transport.listener, dependencies.listener());
     reconciler = new MembershipReconciler(transport.loop, time, parts.selfId, transport.links, group);
     livenessCheck = new LivenessCheck(time, transport.links, dependencies.faults());
     stalledLogCheck = new StalledLogCheck(time, settings.electionTimeout().multipliedBy(2));
     transport.listener.on(Method.REMEMBER,
-        id -> CompletableFuture.completedFuture(Payload.of(knownMembers.answer(id))));
+        id -> CompletableFuture.completedFuture(Payload.of(knownMembers.respond(id))));
     stepAside = new StepAside(transport.loop, group, parts.selfId,
         2 + settings.electionTimeout().multipliedBy(2).dividedBy(TICK_PERIOD));
     transport.listener.on(Method.PROBE, query ->
         CompletableFuture.completedFuture(Payload.of(query.length == 1 ? fitness().toBytes() : query)));
-    transport.links.whenExpelled(removal::reportRemoval);
+    transport.links.whenRemoved(removal::reportRemoval);
   }
 
   /** Starts the timers. Ratis must be running. */
@@ -78,14 +78,14 @@ final class ReplicaTicker {
   }
 
   /** Updates the members of the cluster. Returns whether one was added, or has another address. */
-  boolean members(List<Member> now, Set<Long> left) {
-    boolean news = !Transport.urls(members).entrySet().containsAll(Transport.urls(now).entrySet());
+  boolean setMembers(List<Member> now, Set<Long> removedIds) {
+    boolean changed = !Transport.urls(members).entrySet().containsAll(Transport.urls(now).entrySet());
     members = List.copyOf(now);
     knownMembers.learn(now);
-    removed = Set.copyOf(left);
-    transport.reach(now);
+    removed = Set.copyOf(removedIds);
+    transport.updateAddresses(now);
     reconcileMembers();
-    return news;
+    return changed;
   }
 
   void stop() {
@@ -96,14 +96,14 @@ final class ReplicaTicker {
   }
 
   private void tick() {
-    parts.sweep();
+    parts.tick();
     finishInstall();
-    transport.links.sweep();
+    transport.links.expireOverdue();
     reconcileMembers();
     node.pauseElectionsUnlessVoter();
-    stepAside.turn();
+    stepAside.tick();
     parts.participate(stepAside.participation());
-    livenessCheck.turn(node.isAlive());
+    livenessCheck.tick(node.isAlive());
     if (leads()) {
       handOverIfLogStalls();
     } else {
@@ -119,10 +119,10 @@ final class ReplicaTicker {
 
   private void handOverIfLogStalls() {
     Set<Long> voters = node.configuration().voters();
-    long here = node.flushedIndex();
-    long elsewhere =
-        StalledLogCheck.ofMajority(voters.size(), transport.appenders.reached(voters, group.electionTimeout()));
-    if (stalledLogCheck.isStalled(here, elsewhere)) {
+    long localIndex = node.flushedIndex();
+    long majorityIndex =
+        StalledLogCheck.ofMajority(voters.size(), transport.appenders.matchIndexes(voters, group.electionTimeout()));
+    if (stalledLogCheck.isStalled(localIndex, majorityIndex)) {
       LOG.warn("writes to the Raft log are stalled and other members are ahead; transferring leadership");
       var _ = group.handOver(voters).whenComplete((_, refused) -> LOG.info("leadership transferred: {}",
           refused == null));
@@ -131,9 +131,9 @@ final class ReplicaTicker {
 
   private void reconcileMembers() {
     Configuration now = node.configuration();
-    removal.turn(now, removed);
+    removal.tick(now, removed);
     if (leads()) {
-      reconciler.turn(now, members);
+      reconciler.tick(now, members);
     }
   }
 

@@ -36,14 +36,14 @@ final class SoleVoter {
    * @param applied the last entry of its state
    * @param next the index after the last entry of its log
    */
-  static void impose(ReplicaSettings settings, LogPosition applied, long next) throws IOException {
+  static void writeConfiguration(ReplicaSettings settings, LogPosition applied, long next) throws IOException {
     Path directory = RatisNode.storage(settings);
     if (!Files.isDirectory(directory)) {
       if (applied.index() < 0) {
         return; // no log yet: it begins with the members of the settings
       }
       LOG.info("starting a new Raft log from the store, which ends with entry {}", applied.index());
-      begin(directory, applied.term());
+      createEmptyLog(directory, applied.term());
     }
     LogEntryProto entry = LogEntryProto.newBuilder()
         .setIndex(Math.max(next, applied.index() + 1))
@@ -51,7 +51,7 @@ final class SoleVoter {
             .addPeers(RatisNode.peer(settings.memberId(), RaftPeerRole.FOLLOWER).getRaftPeerProto()))
         .build();
     new ConfigurationFile(directory).write(entry);
-    RatisNode.files(settings).forceNames();
+    RatisNode.files(settings).forceDirectories();
   }
 
   /**
@@ -68,7 +68,7 @@ final class SoleVoter {
   }
 
   /** Creates an empty log in the state's term, because terms must never decrease. */
-  private static void begin(Path directory, long term) throws IOException {
+  private static void createEmptyLog(Path directory, long term) throws IOException {
     PrivateFiles.create(directory);
     LogFiles.writeVote(directory.resolve(LogFiles.VOTE), term, "");
   }

@@ -3,7 +3,7 @@ package dev.keelson.raft.ratis;
 import dev.keelson.base.time.Time;
 import dev.keelson.raft.ReplicaDependencies;
 import dev.keelson.raft.ReplicaSettings;
-import dev.keelson.raft.membership.BlankMemberCheck;
+import dev.keelson.raft.membership.EmptyMemberCheck;
 import dev.keelson.raft.ratis.rpc.Appenders;
 import dev.keelson.raft.ratis.rpc.Failpoint;
 import dev.keelson.raft.traffic.AppendTraffic;
@@ -25,13 +25,13 @@ final class Transport {
   final PeerListener listener;
   final AppendTraffic traffic;
   final Appenders appenders;
-  final BlankMemberCheck blankMember;
+  final EmptyMemberCheck emptyMember;
   final Consumer<Failpoint> failpoints;
   private boolean knowsMembers; // only the loop uses it
 
-  /** @param blank whether this member has neither log nor state */
+  /** @param isEmpty whether this member has neither log nor state */
   Transport(ReplicaSettings settings, ReplicaDependencies dependencies, Time time, PeerListener.Admission admission,
-      BooleanSupplier blank, Consumer<Failpoint> failpoints) {
+      BooleanSupplier isEmpty, Consumer<Failpoint> failpoints) {
     this.failpoints = failpoints;
     long selfId = settings.memberId();
     loop = NettyLoop.start(
@@ -41,17 +41,17 @@ final class Transport {
         new Dialer(loop, RatisProperties.MESSAGE_BYTES_MAX, dependencies.tls()), settings.electionTimeout());
     listener = new PeerListener(loop, settings.clusterId(), selfId, RatisProperties.MESSAGE_BYTES_MAX,
         admission(settings.start(), admission), links.traffic());
-    listener.show(dependencies.pages());
-    dependencies.tls().ifPresent(listener::secure);
+    listener.setHttpHandler(dependencies.pages());
+    dependencies.tls().ifPresent(listener::requireTls);
     traffic = new AppendTraffic(time);
     appenders = new Appenders(traffic, loop, time, dependencies.faults(), failpoints);
-    blankMember = new BlankMemberCheck(loop, links, selfId, dependencies.faults(), blank);
+    emptyMember = new EmptyMemberCheck(loop, links, selfId, dependencies.faults(), isEmpty);
   }
 
   /** Updates the members' addresses. Only the replica's loop may call this. */
-  void reach(List<Member> members) {
+  void updateAddresses(List<Member> members) {
     knowsMembers = !members.isEmpty();
-    links.reach(urls(members));
+    links.setUrls(urls(members));
   }
 
   void close() {
@@ -67,7 +67,7 @@ final class Transport {
    * A member that starts alone rejects all others until it has its new list of members, which does not contain them: if
    * they have a leader after all, this member would follow it.
    */
-  private PeerListener.Admission admission(ReplicaSettings.Start start, PeerListener.Admission usual) {
-    return start == ReplicaSettings.Start.ALONE ? (from, to) -> knowsMembers && usual.admits(from, to) : usual;
+  private PeerListener.Admission admission(ReplicaSettings.Start start, PeerListener.Admission base) {
+    return start == ReplicaSettings.Start.ALONE ? (from, to) -> knowsMembers && base.admits(from, to) : base;
   }
 }

@@ -4,10 +4,10 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The index up to which this member has applied the log. Thread-safe. */
 public final class AppliedIndex {
-  static final long NOBODY = Long.MAX_VALUE;
+  static final long NO_WAITER = Long.MAX_VALUE;
 
   private final AtomicLong index = new AtomicLong(-1);
-  private final AtomicLong awaited = new AtomicLong(NOBODY);
+  private final AtomicLong awaited = new AtomicLong(NO_WAITER);
 
   public long index() {
     return index.get();
@@ -20,7 +20,7 @@ public final class AppliedIndex {
   }
 
   /** Sets the lowest index that a read waits for. The caller must check {@link #index} again, or it may miss one. */
-  void await(long lowest) {
+  void setAwaited(long lowest) {
     awaited.set(lowest);
   }
 }

@@ -59,23 +59,23 @@ public final class ConfirmationRounds {
     waiting = new ArrayList<>();
     rounds.forEach(round -> pending.addAll(round.callers));
     rounds.clear();
-    heartbeats.listen(false);
+    heartbeats.reportResponses(false);
     pending.forEach(caller -> caller.completeExceptionally(new NotLeading()));
   }
 
   /** Counts a follower's response to this leader, and completes the rounds that then have a majority. */
-  public void answered(long memberId, Object connection, long number, long term) {
+  public void onResponse(long memberId, Object connection, long number, long term) {
     loop.assertOwned();
     for (Iterator<Round> all = rounds.iterator(); all.hasNext();) {
       Round round = all.next();
-      if (round.term == term && round.acceptAnswer(memberId, connection, number)
+      if (round.term == term && round.acceptResponse(memberId, connection, number)
           && heartbeats.isMajority(round.confirmedBy)) {
         all.remove();
         round.callers.forEach(caller -> caller.complete(round.index));
       }
     }
     if (rounds.isEmpty()) {
-      heartbeats.listen(false);
+      heartbeats.reportResponses(false);
     }
     startIfPossible();
   }
@@ -102,8 +102,8 @@ public final class ConfirmationRounds {
       return;
     }
     rounds.add(round);
-    heartbeats.listen(true);
-    round.send(heartbeats.beats());
+    heartbeats.reportResponses(true);
+    round.send(heartbeats.targets());
     repeatLater();
   }
 
@@ -116,7 +116,7 @@ public final class ConfirmationRounds {
       repeating = false;
       if (!rounds.isEmpty()) {
         repeated.incrementAndGet();
-        List<Heartbeats.Beat> beats = heartbeats.beats();
+        List<Heartbeats.Target> beats = heartbeats.targets();
         rounds.forEach(round -> round.send(beats));
         repeatLater();
       }
@@ -136,7 +136,7 @@ public final class ConfirmationRounds {
     private final long term;
     private final long index;
     private final List<CompletableFuture<Long>> callers;
-    private final Map<Object, Heartbeats.Beat> beats = new LinkedHashMap<>();
+    private final Map<Object, Heartbeats.Target> beats = new LinkedHashMap<>();
     private final Set<Long> confirmedBy = new HashSet<>();
 
     private Round(long term, long index, List<CompletableFuture<Long>> callers) {
@@ -146,8 +146,8 @@ public final class ConfirmationRounds {
     }
 
     /** Keeps the first mark of each connection, because a response to an earlier heartbeat of the round counts too. */
-    private void send(List<Heartbeats.Beat> current) {
-      for (Heartbeats.Beat beat : current) {
+    private void send(List<Heartbeats.Target> current) {
+      for (Heartbeats.Target beat : current) {
         if (!confirmedBy.contains(beat.memberId())) {
           beats.putIfAbsent(beat.connection(), beat);
           beat.send();
@@ -156,8 +156,8 @@ public final class ConfirmationRounds {
     }
 
     /** A response to a request from before the round proves nothing, so it triggers another heartbeat. */
-    private boolean acceptAnswer(long memberId, Object connection, long number) {
-      Heartbeats.Beat beat = beats.get(connection);
+    private boolean acceptResponse(long memberId, Object connection, long number) {
+      Heartbeats.Target beat = beats.get(connection);
       if (beat == null || confirmedBy.contains(memberId)) {
         return false;
       }

@@ -39,10 +39,10 @@ public final class ReadIndexQueue {
   private final AppliedIndex applied;
   private final Inbox<Read> inbox;
   private final AtomicInteger count = new AtomicInteger();
-  private final TreeMap<Long, List<Read>> behind = new TreeMap<>();
+  private final TreeMap<Long, List<Read>> awaitingApply = new TreeMap<>();
   private List<Read> arrived = new ArrayList<>();
-  private List<Read> asking = List.of();
-  private long question;
+  private List<Read> inFlight = List.of();
+  private long requestNumber;
   private boolean pausing;
   private long quietUntilNanos;
 
@@ -64,7 +64,7 @@ public final class ReadIndexQueue {
     this.leaderIndex = leaderIndex;
     this.applied = applied;
     this.quietUntilNanos = time.monotonicNanos();
-    this.inbox = new Inbox<>(loop, read -> arrived.add(read), this::turn);
+    this.inbox = new Inbox<>(loop, read -> arrived.add(read), this::requestIndex);
   }
 
   public CompletableFuture<Void> barrier(Duration timeout, Duration grace) {
@@ -79,25 +79,26 @@ public final class ReadIndexQueue {
   }
 
   public void roleChanged() {
-    arrived.addAll(asking);
-    asking = List.of();
-    question++; // a late response is ignored
-    turn();
+    arrived.addAll(inFlight);
+    inFlight = List.of();
+    requestNumber++; // a late response is ignored
+    requestIndex();
   }
 
   /** Completes the reads whose index has been applied. */
   public void advanced() {
     loop.assertOwned();
     do {
-      while (!behind.isEmpty() && behind.firstKey() <= applied.index()) {
-        behind.pollFirstEntry().getValue().forEach(this::finish);
+      while (!awaitingApply.isEmpty() && awaitingApply.firstKey() <= applied.index()) {
+        awaitingApply.pollFirstEntry().getValue().forEach(this::finish);
       }
-      applied.await(behind.isEmpty() ? AppliedIndex.NOBODY : behind.firstKey());
-    } while (!behind.isEmpty() && behind.firstKey() <= applied.index()); // it may have advanced before the await
+      applied.setAwaited(awaitingApply.isEmpty() ? AppliedIndex.NO_WAITER : awaitingApply.firstKey());
+    // It may have advanced before the await.
+    } while (!awaitingApply.isEmpty() && awaitingApply.firstKey() <= applied.index());
   }
 
   /** Fails the reads whose deadline has passed. */
-  public void sweep() {
+  public void expireOverdue() {
     loop.assertOwned();
     long now = time.monotonicNanos();
     long leaderless = leadership.leaderlessNanos(now);
@@ -105,11 +106,11 @@ public final class ReadIndexQueue {
     List<Read> due = new ArrayList<>();
     all().forEach(reads -> reads.stream().filter(isDue).forEach(due::add));
     if (!due.isEmpty()) {
-      explain(now);
+      logTimeout(now);
       arrived.removeIf(isDue);
-      asking = asking.stream().filter(isDue.negate()).toList();
-      behind.values().forEach(reads -> reads.removeIf(isDue));
-      behind.values().removeIf(List::isEmpty);
+      inFlight = inFlight.stream().filter(isDue.negate()).toList();
+      awaitingApply.values().forEach(reads -> reads.removeIf(isDue));
+      awaitingApply.values().removeIf(List::isEmpty);
       due.forEach(this::expire);
     }
   }
@@ -118,64 +119,64 @@ public final class ReadIndexQueue {
     loop.assertOwned();
     all().forEach(reads -> reads.forEach(read -> fail(read, Kind.STOPPED, "this member is stopping")));
     arrived.clear();
-    asking = List.of();
-    behind.clear();
+    inFlight = List.of();
+    awaitingApply.clear();
   }
 
   /** Logs which step was slow, because the client's error does not say it. */
-  private void explain(long now) {
+  private void logTimeout(long now) {
     if (now - quietUntilNanos < 0 || leadership.memberRole() instanceof MemberRole.Leaderless) {
       return;
     }
     quietUntilNanos = now + WARNING_PERIOD.toNanos();
-    if (behind.isEmpty()) {
+    if (awaitingApply.isEmpty()) {
       LOG.warn("timed out waiting for read index response: the leader or its majority is slow");
     } else {
       LOG.warn("timed out waiting to apply entry {} for a read, with {} applied: this member's disk or CPU is slow",
-          behind.firstKey(), applied.index());
+          awaitingApply.firstKey(), applied.index());
     }
   }
 
   private List<List<Read>> all() {
-    List<List<Read>> all = new ArrayList<>(behind.values());
+    List<List<Read>> all = new ArrayList<>(awaitingApply.values());
     all.add(arrived);
-    all.add(asking);
+    all.add(inFlight);
     return all;
   }
 
-  private void turn() {
+  private void requestIndex() {
     loop.assertOwned();
-    if (arrived.isEmpty() || !asking.isEmpty() || pausing) {
+    if (arrived.isEmpty() || !inFlight.isEmpty() || pausing) {
       return;
     }
     switch (leadership.memberRole()) {
-      case MemberRole.Leading _ -> ask(ownIndex.get());
-      case MemberRole.Following(long _, long leader) -> ask(leaderIndex.apply(leader));
+      case MemberRole.Leading _ -> awaitIndex(ownIndex.get());
+      case MemberRole.Following(long _, long leader) -> awaitIndex(leaderIndex.apply(leader));
       case MemberRole.Leaderless _ -> { } // they wait for a leader until their deadlines
     }
   }
 
-  private void ask(CompletableFuture<Long> answer) {
-    asking = arrived;
+  private void awaitIndex(CompletableFuture<Long> response) {
+    inFlight = arrived;
     arrived = new ArrayList<>();
-    long number = ++question;
-    loop.deliver(answer, (index, _) -> {
-      if (number == question) {
-        answered(index);
+    long number = ++requestNumber;
+    loop.deliver(response, (index, _) -> {
+      if (number == requestNumber) {
+        onIndex(index);
       }
     });
   }
 
-  private void answered(@Nullable Long index) {
-    List<Read> asked = asking;
-    asking = List.of();
+  private void onIndex(@Nullable Long index) {
+    List<Read> asked = inFlight;
+    inFlight = List.of();
     if (index != null) {
       hold(index, asked);
     } else {
       arrived.addAll(asked);
       pause();
     }
-    turn();
+    requestIndex();
   }
 
   private void hold(long index, List<Read> reads) {
@@ -183,7 +184,7 @@ public final class ReadIndexQueue {
       reads.forEach(this::finish);
       return;
     }
-    behind.computeIfAbsent(index, _ -> new ArrayList<>()).addAll(reads);
+    awaitingApply.computeIfAbsent(index, _ -> new ArrayList<>()).addAll(reads);
     advanced();
   }
 
@@ -191,7 +192,7 @@ public final class ReadIndexQueue {
     pausing = true;
     loop.after(Limits.RETRY_DELAY, () -> {
       pausing = false;
-      turn();
+      requestIndex();
     });
   }
 

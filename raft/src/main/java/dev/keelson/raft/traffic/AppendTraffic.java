@@ -1,7 +1,7 @@
 package dev.keelson.raft.traffic;
 
 import dev.keelson.base.time.Time;
-import dev.keelson.raft.AppendFigures;
+import dev.keelson.raft.AppendStats;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,7 +20,7 @@ public final class AppendTraffic {
   }
 
   /** Adds a follower to the statistics before anything is sent to it. */
-  public void begin(long follower) {
+  public void addFollower(long follower) {
     times(follower);
   }
 
@@ -30,18 +30,18 @@ public final class AppendTraffic {
     times(follower).sent(number, time.monotonicNanos());
   }
 
-  public void answered(long follower, long number, boolean success) {
-    times(follower).answered(number, success, time.monotonicNanos());
+  public void responded(long follower, long number, boolean success) {
+    times(follower).responded(number, success, time.monotonicNanos());
   }
 
   public void received(long bytes) {
     received.add(bytes);
   }
 
-  public AppendFigures figures() {
-    var byMember = new TreeMap<Long, AppendFigures.Follower>();
-    followers.forEach((member, times) -> byMember.put(member, times.figures()));
-    return new AppendFigures(sent.figures(), received.figures(), byMember);
+  public AppendStats stats() {
+    var byMember = new TreeMap<Long, AppendStats.Follower>();
+    followers.forEach((member, times) -> byMember.put(member, times.stats()));
+    return new AppendStats(sent.stats(), received.stats(), byMember);
   }
 
   private FollowerTimes times(long follower) {

@@ -1,7 +1,7 @@
 package dev.keelson.raft.traffic;
 
 import dev.keelson.base.time.Time;
-import dev.keelson.raft.AppendFigures;
+import dev.keelson.raft.AppendStats;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -36,14 +36,14 @@ final class Flow {
     windowBytes += bytes;
   }
 
-  synchronized AppendFigures.Flow figures() {
+  synchronized AppendStats.Flow stats() {
     if (window.isEmpty() || time.monotonicNanos() - window.getLast().atNanos() > SILENCE_NANOS) {
       window.clear();
       windowBytes = 0;
     }
     double seconds = window.isEmpty() ? 0 : (window.getLast().atNanos() - window.getFirst().atNanos()) / 1e9;
     return seconds == 0
-        ? new AppendFigures.Flow(count, 0, 0)
-        : new AppendFigures.Flow(count, window.size() / seconds, windowBytes / seconds);
+        ? new AppendStats.Flow(count, 0, 0)
+        : new AppendStats.Flow(count, window.size() / seconds, windowBytes / seconds);
   }
 }

@@ -1,6 +1,6 @@
 package dev.keelson.raft.traffic;
 
-import dev.keelson.raft.AppendFigures;
+import dev.keelson.raft.AppendStats;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -29,7 +29,7 @@ final class FollowerTimes {
   }
 
   /** Records a response. Responses arrive in order, so earlier requests without one have failed. */
-  synchronized void answered(long number, boolean success, long nowNanos) {
+  synchronized void responded(long number, boolean success, long nowNanos) {
     while (!unanswered.isEmpty() && unanswered.getFirst().number() < number) {
       unanswered.removeFirst();
       failed++;
@@ -55,8 +55,8 @@ final class FollowerTimes {
     averageSquare = totalSquare / succeeded;
   }
 
-  synchronized AppendFigures.Follower figures() {
+  synchronized AppendStats.Follower stats() {
     double variance = Math.max(0, averageSquare - average * average);
-    return new AppendFigures.Follower(succeeded, failed, current, average, Math.sqrt(variance), minimum, maximum);
+    return new AppendStats.Follower(succeeded, failed, current, average, Math.sqrt(variance), minimum, maximum);
   }
 }

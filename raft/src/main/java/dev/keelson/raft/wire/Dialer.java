@@ -28,18 +28,18 @@ public final class Dialer {
   private final NettyLoop loop;
   private final int payloadBytesMax;
   private final Optional<PeerTls> tls;
-  private final Names names;
+  private final HostResolver hostResolver;
 
   /** {@code payloadBytesMax} limits incoming frames; {@code tls} is for https and unixs URLs. */
   public Dialer(NettyLoop loop, int payloadBytesMax, Optional<PeerTls> tls) {
     this(loop, payloadBytesMax, tls, InetAddress::getAllByName);
   }
 
-  Dialer(NettyLoop loop, int payloadBytesMax, Optional<PeerTls> tls, Names.Resolver resolver) {
+  Dialer(NettyLoop loop, int payloadBytesMax, Optional<PeerTls> tls, HostResolver.Resolver resolver) {
     this.loop = loop;
     this.payloadBytesMax = payloadBytesMax;
     this.tls = tls;
-    this.names = new Names(resolver);
+    this.hostResolver = new HostResolver(resolver);
   }
 
   /** Opens a connection whose frames go to {@code handler}. */
@@ -60,8 +60,8 @@ public final class Dialer {
   ChannelFuture connect(PeerUrl url, Consumer<ChannelPipeline> handlers) {
     Bootstrap bootstrap = new Bootstrap()
         .group(loop.group())
-        .option(ChannelOption.ALLOCATOR, loop.memory())
-        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Limits.CONNECT_MAX.toMillis())
+        .option(ChannelOption.ALLOCATOR, loop.allocator())
+        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Limits.CONNECT_TIMEOUT.toMillis())
         .option(ChannelOption.WRITE_BUFFER_WATER_MARK,
             new WriteBufferWaterMark(Limits.UNSENT_BYTES_MAX / 2, Limits.UNSENT_BYTES_MAX))
         .handler(new ChannelInitializer<Channel>() {
@@ -69,8 +69,8 @@ public final class Dialer {
           protected void initChannel(Channel channel) {
             if (url.secure()) {
               tls.ifPresent(engines -> channel.pipeline().addLast(
-                  new SslHandler(engines.caller(url.host(), url.port())),
-                  new TlsFailures(cause -> engines.callFailed(url.text(), cause))));
+                  new SslHandler(engines.clientEngine(url.host(), url.port())),
+                  new TlsFailures(cause -> engines.outboundFailed(url.text(), cause))));
             }
             handlers.accept(channel.pipeline());
           }
@@ -86,7 +86,7 @@ public final class Dialer {
     }
     Channel channel = registered.channel();
     ChannelPromise connected = channel.newPromise().addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
-    var _ = names.resolve(url.host()).whenCompleteAsync((addresses, unknown) -> {
+    var _ = hostResolver.resolve(url.host()).whenCompleteAsync((addresses, unknown) -> {
       if (addresses == null) {
         connected.tryFailure(unknown);
       } else {
@@ -102,6 +102,6 @@ public final class Dialer {
     InetAddress target = channel.attr(TARGET).get();
     return target == null
         ? CompletableFuture.completedFuture(false)
-        : names.resolve(url.host()).handle((addresses, _) -> addresses != null && !addresses.contains(target));
+        : hostResolver.resolve(url.host()).handle((addresses, _) -> addresses != null && !addresses.contains(target));
   }
 }

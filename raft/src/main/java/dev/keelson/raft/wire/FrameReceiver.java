@@ -23,13 +23,13 @@ final class FrameReceiver extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    link.down(context.channel(), new IOException("connection closed by the peer"));
+    link.onDisconnected(context.channel(), new IOException("connection closed by the peer"));
   }
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    link.down(context.channel(), cause);
-    tlsMismatchLog.broke(context, cause);
+    link.onDisconnected(context.channel(), cause);
+    tlsMismatchLog.connectionFailed(context, cause);
     ChannelFuture _ = context.close();
   }
 }

@@ -14,12 +14,12 @@ final class Limits {
   static final int PARTS_WAITING_MAX = 4;
 
   /** The timeout for each part of a checkpoint. Creating the checkpoint may first have to wait for a large entry. */
-  static final Duration PART_MAX = Duration.ofMinutes(1);
+  static final Duration PART_TIMEOUT = Duration.ofMinutes(1);
 
-  static final Duration CONNECT_MAX = Duration.ofSeconds(2);
+  static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
   /** The timeout of a probe, after which the connection counts as dead. */
-  static final Duration SILENCE_MAX = Duration.ofSeconds(5);
+  static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
   /** While a member is silent, its name is resolved this often, so that a new address is found within two seconds. */
   static final Duration RESOLVE_AGAIN_AFTER = Duration.ofMillis(400);
@@ -33,10 +33,10 @@ final class Limits {
   static final Duration RETRY_MAX = Duration.ofSeconds(1);
 
   /** The time within which a client must send its handshake. */
-  static final Duration GREETING_MAX = Duration.ofSeconds(10);
+  static final Duration HELLO_TIMEOUT = Duration.ofSeconds(10);
 
   /** The largest head of an HTTP request on the peer port. curl and etcd send only a few headers. */
-  static final int PAGE_HEAD_BYTES_MAX = 8 << 10;
+  static final int HTTP_HEAD_BYTES_MAX = 8 << 10;
 
   static final int ARENA_PAGE_BYTES = 8 << 10;
 

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The connection to one other member: opened when first needed, and again after it broke. Requests arrive in the order
  * in which they were sent, as long as the connection lasts. The public methods are thread-safe; only the replica's loop
- * calls the others, except for {@link #parts} and {@link #move}.
+ * calls the others, except for {@link #parts} and {@link #setUrls}.
  */
 public final class Link {
   private static final Logger LOG = LoggerFactory.getLogger(Link.class);
@@ -37,7 +37,7 @@ public final class Link {
   private final NettyLoop loop;
   private final Time time;
   private final PeerTraffic traffic;
-  private final Runnable expelled;
+  private final Runnable onRemoved;
   private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
   private final AtomicReference<@Nullable Channel> channel = new AtomicReference<>();
   private final OpenCalls calls = new OpenCalls();
@@ -47,21 +47,21 @@ public final class Link {
   private final TlsMismatchLog tlsMismatchLog = new TlsMismatchLog();
   private final SendProgress sendProgress;
   private Optional<PeerUrl> dialed = Optional.empty();
-  /** Whether a frame has arrived since the last {@link #sweep}. */
-  private boolean heard;
+  /** Whether a frame has arrived since the last {@link #expireOverdue}. */
+  private boolean receivedFrame;
   private long silentSinceNanos;
 
   /** The callback runs when the other member reports that this one was removed from the cluster. */
   Link(
       Hello hello, PeerAddress address, Dialer dialer, NettyLoop loop, Time time, PeerTraffic traffic,
-      Runnable expelled) {
+      Runnable onRemoved) {
     this.hello = hello;
     this.address = address;
     this.dialer = dialer;
     this.loop = loop;
     this.time = time;
     this.traffic = traffic;
-    this.expelled = expelled;
+    this.onRemoved = onRemoved;
     this.retryDelay = new RetryDelay(time);
     this.sendProgress = new SendProgress(time.monotonicNanos());
   }
@@ -72,7 +72,7 @@ public final class Link {
   }
 
   /** Sends a request that is always answered promptly, so a timeout also closes the connection. */
-  public CompletableFuture<byte[]> callOrBreak(Method method, Payload request, Duration timeout) {
+  public CompletableFuture<byte[]> callOrDisconnect(Method method, Payload request, Duration timeout) {
     return call(method, request, timeout, false);
   }
 
@@ -114,7 +114,7 @@ public final class Link {
   Parts parts(Method method, byte[] request) {
     PeerUrl url = address.next()
         .orElseThrow(() -> new IllegalStateException("no peer URL is known for member " + name()));
-    return PartStream.open(hello, method, request, url, dialer, Limits.PART_MAX);
+    return PartStream.open(hello, method, request, url, dialer, Limits.PART_TIMEOUT);
   }
 
   /** Whether a further connection is accepted, at the URL that was used last. */
@@ -123,8 +123,8 @@ public final class Link {
   }
 
   /** Sets the URLs for the next connection attempt. */
-  void move(List<String> peerUrls) {
-    address.move(peerUrls);
+  void setUrls(List<String> peerUrls) {
+    address.setUrls(peerUrls);
   }
 
   /** Reconnects at once if the link is down. */
@@ -137,16 +137,17 @@ public final class Link {
   }
 
   /** Fails overdue calls. A connection that is still sending is kept, because a request may not have left yet. */
-  void sweep() {
+  void expireOverdue() {
     loop.assertOwned();
     long now = time.monotonicNanos();
     Map<Long, OpenCalls.Call> overdue = calls.overdue(now, sendProgress.check(channel.get(), now));
-    overdue.keySet().forEach(id -> lose(id, new TimeoutException("member " + name() + " did not respond in time")));
+    overdue.keySet()
+        .forEach(id -> failUnanswered(id, new TimeoutException("member " + name() + " did not respond in time")));
     if (overdue.values().stream().anyMatch(call -> !call.patient())) {
       disconnect("it did not respond in time");
     }
-    if (heard || (state.get() != State.CONNECTING && calls.isEmpty())) {
-      heard = false;
+    if (receivedFrame || (state.get() != State.CONNECTING && calls.isEmpty())) {
+      receivedFrame = false;
       silentSinceNanos = now;
     } else if (now - silentSinceNanos >= Limits.RESOLVE_AGAIN_AFTER.toNanos()) {
       silentSinceNanos = now;
@@ -177,15 +178,15 @@ public final class Link {
     failAll(new IOException("this member is stopping"));
   }
 
-  private CompletableFuture<byte[]> call(Method method, Payload request, Duration timeout, boolean patient) {
-    CompletableFuture<byte[]> answer = new CompletableFuture<>();
+  private CompletableFuture<byte[]> call(Method method, Payload request, Duration timeout, boolean keepOpen) {
+    CompletableFuture<byte[]> response = new CompletableFuture<>();
     if (!calls.reserve()) {
-      answer.completeExceptionally(new IOException("too many pending requests to member " + name()));
-      return answer;
+      response.completeExceptionally(new IOException("too many pending requests to member " + name()));
+      return response;
     }
-    OpenCalls.Call call = new OpenCalls.Call(answer, time.monotonicNanos() + timeout.toNanos(), patient);
+    OpenCalls.Call call = new OpenCalls.Call(response, time.monotonicNanos() + timeout.toNanos(), keepOpen);
     loop.post(() -> send(method, request, call));
-    return answer;
+    return response;
   }
 
   private void send(Method method, Payload request, OpenCalls.Call call) {
@@ -230,7 +231,7 @@ public final class Link {
       return;
     }
     if (!connecting.isSuccess()) {
-      down(now, connecting.cause());
+      onDisconnected(now, connecting.cause());
       return;
     }
     upSinceNanos.set(time.monotonicNanos());
@@ -248,13 +249,13 @@ public final class Link {
     Channel now = channel.get();
     if (now != null) {
       LOG.info("closing the connection to member {}: {}", name(), why);
-      down(now, new IOException(why));
+      onDisconnected(now, new IOException(why));
       ChannelFuture _ = now.close();
     }
   }
 
   /** Called on the loop when the connection is lost or could not be established. */
-  void down(Channel lost, Throwable cause) {
+  void onDisconnected(Channel lost, Throwable cause) {
     if (!channel.compareAndSet(lost, null)) {
       return;
     }
@@ -273,11 +274,11 @@ public final class Link {
   private void failAll(Exception why) {
     unsent.forEach(ByteBuf::release);
     unsent.clear();
-    calls.ids().forEach(id -> lose(id, why));
+    calls.ids().forEach(id -> failUnanswered(id, why));
   }
 
   /** Fails a call that got no response, and counts it. */
-  private void lose(long id, Exception why) {
+  private void failUnanswered(long id, Exception why) {
     traffic.failed(hello.to());
     fail(id, why);
   }
@@ -293,7 +294,7 @@ public final class Link {
     if (!from.equals(channel.get())) {
       return; // the frame is from an abandoned connection
     }
-    heard = true;
+    receivedFrame = true;
     switch (frame.kind()) {
       case ANSWER -> {
         OpenCalls.Call call = calls.remove(frame.call());
@@ -314,8 +315,8 @@ public final class Link {
 
   private void refused(String reason) {
     LOG.warn("member {} rejected this member's connection: {}", name(), reason);
-    if (reason.equals(PeerListener.EXPELLED)) {
-      expelled.run();
+    if (reason.equals(PeerListener.REMOVED)) {
+      onRemoved.run();
     }
   }
 

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class Links {
   private final PeerTraffic traffic;
   private final Map<Long, Link> links = new ConcurrentHashMap<>();
-  private final AtomicReference<Runnable> expelled = new AtomicReference<>(() -> {});
+  private final AtomicReference<Runnable> onRemoved = new AtomicReference<>(() -> {});
   private final NettyLoop loop;
   private final Time time;
   private final long clusterId;
@@ -35,18 +35,18 @@ public final class Links {
     this.selfId = selfId;
     this.dialer = dialer;
     this.callTimeout = callTimeout;
-    peerUrls.forEach(this::reach);
+    peerUrls.forEach(this::setUrls);
   }
 
   /** {@code action} runs on the loop when another member says that this one has been removed from the cluster. */
-  public void whenExpelled(Runnable action) {
-    expelled.set(action);
+  public void whenRemoved(Runnable action) {
+    onRemoved.set(action);
   }
 
   /** Sets the peer URLs of these members; others are unchanged. Called on the loop. */
-  public void reach(Map<Long, List<String>> peerUrls) {
+  public void setUrls(Map<Long, List<String>> peerUrls) {
     loop.assertOwned();
-    peerUrls.forEach(this::reach);
+    peerUrls.forEach(this::setUrls);
   }
 
   /** Closes the links to these members. Called on the loop. */
@@ -64,7 +64,7 @@ public final class Links {
    * Returns the link to a member of the Raft configuration, creating it if needed. The member list, which has its URLs,
    * may not contain it yet, or any more.
    */
-  public Link toNamed(long memberId) {
+  public Link toOrCreate(long memberId) {
     return links.computeIfAbsent(memberId, id -> link(id, List.of()));
   }
 
@@ -74,7 +74,7 @@ public final class Links {
   }
 
   /** Requests a streamed response, which the caller must close. Interrupting the reading thread also ends it. */
-  public Parts parts(long memberId, Method method, byte[] request) {
+  public Parts openStream(long memberId, Method method, byte[] request) {
     return to(memberId).parts(method, request);
   }
 
@@ -114,30 +114,31 @@ public final class Links {
    * closed: after an outage, TCP's retransmission backoff would delay votes and writes for as long again.
    */
   public CompletableFuture<Void> probe(long memberId) {
-    long asked = time.monotonicNanos();
-    return find(memberId).map(link -> link.callOrBreak(Method.PROBE, Payload.of(new byte[0]), Limits.SILENCE_MAX))
+    long sentNanos = time.monotonicNanos();
+    return find(memberId)
+        .map(link -> link.callOrDisconnect(Method.PROBE, Payload.of(new byte[0]), Limits.PROBE_TIMEOUT))
         .orElseGet(() -> CompletableFuture.failedFuture(noLink(memberId)))
-        .thenAccept(_ -> traffic.roundTrip(memberId, time.monotonicNanos() - asked));
+        .thenAccept(_ -> traffic.roundTrip(memberId, time.monotonicNanos() - sentNanos));
   }
 
   /** Fails overdue calls. Must be called regularly on the loop. */
-  public void sweep() {
-    links.values().forEach(Link::sweep);
+  public void expireOverdue() {
+    links.values().forEach(Link::expireOverdue);
   }
 
   public void close() {
     loop.post(() -> links.values().forEach(Link::close));
   }
 
-  private void reach(long memberId, List<String> peerUrls) {
+  private void setUrls(long memberId, List<String> peerUrls) {
     if (memberId != selfId) {
-      links.computeIfAbsent(memberId, id -> link(id, peerUrls)).move(peerUrls);
+      links.computeIfAbsent(memberId, id -> link(id, peerUrls)).setUrls(peerUrls);
     }
   }
 
   private Link link(long memberId, List<String> peerUrls) {
     Hello hello = new Hello(clusterId, selfId, memberId);
-    return new Link(hello, new PeerAddress(peerUrls), dialer, loop, time, traffic, () -> expelled.get().run());
+    return new Link(hello, new PeerAddress(peerUrls), dialer, loop, time, traffic, () -> onRemoved.get().run());
   }
 
   private Optional<Link> find(long memberId) {

@@ -37,32 +37,32 @@ import java.util.function.Consumer;
  */
 public final class NettyLoop implements Loop {
   /** A task takes microseconds; a member has two seconds to stop. */
-  private static final Duration STOP_MAX = Duration.ofSeconds(1);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
   private final EventLoopGroup group;
   private final EventExecutor thread;
   private final Class<? extends Channel> socket;
   private final Class<? extends ServerChannel> serverSocket;
   private final boolean epoll;
-  private final ByteBufAllocator memory = memoryOfOneLoop();
-  private final Consumer<Throwable> faults;
+  private final ByteBufAllocator allocator = newAllocator();
+  private final Consumer<Throwable> onFailure;
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  private NettyLoop(String name, boolean epoll, Consumer<Throwable> faults) {
+  private NettyLoop(String name, boolean epoll, Consumer<Throwable> onFailure) {
     IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
     this.group = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(name, true), io);
     this.thread = group.next();
     this.socket = epoll ? EpollSocketChannel.class : NioSocketChannel.class;
     this.serverSocket = epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
     this.epoll = epoll;
-    this.faults = faults;
+    this.onFailure = onFailure;
   }
 
   /**
    * If a task throws, the loop ends, because its state can no longer be trusted, and the callback gets the exception.
    */
-  public static NettyLoop start(String name, Consumer<Throwable> faults) {
-    return new NettyLoop(name, Epoll.isAvailable(), faults);
+  public static NettyLoop start(String name, Consumer<Throwable> onFailure) {
+    return new NettyLoop(name, Epoll.isAvailable(), onFailure);
   }
 
   @Override
@@ -78,8 +78,8 @@ public final class NettyLoop implements Loop {
     if (closed.get()) {
       return Timer.NONE;
     }
-    Future<?> later = thread.schedule(() -> run(task), delay.toNanos(), TimeUnit.NANOSECONDS);
-    return () -> later.cancel(false);
+    Future<?> scheduled = thread.schedule(() -> run(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+    return () -> scheduled.cancel(false);
   }
 
   @Override
@@ -92,9 +92,9 @@ public final class NettyLoop implements Loop {
   @Override
   public void close() {
     thread.execute(() -> closed.set(true));
-    Future<?> ended = group.shutdownGracefully(0, STOP_MAX.toMillis(), TimeUnit.MILLISECONDS);
+    Future<?> ended = group.shutdownGracefully(0, STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     if (!thread.inEventLoop()) {
-      ended.awaitUninterruptibly(STOP_MAX.toMillis());
+      ended.awaitUninterruptibly(STOP_TIMEOUT.toMillis());
     }
   }
 
@@ -123,8 +123,8 @@ public final class NettyLoop implements Loop {
   }
 
   /** Returns the allocator for frames. */
-  ByteBufAllocator memory() {
-    return memory;
+  ByteBufAllocator allocator() {
+    return allocator;
   }
 
   /**
@@ -132,7 +132,7 @@ public final class NettyLoop implements Loop {
    * default allocator pools no buffer above 256 KB. Under load it allocated and zeroed new memory for every frame,
    * which caused repeated full garbage collections.
    */
-  private static ByteBufAllocator memoryOfOneLoop() {
+  private static ByteBufAllocator newAllocator() {
     return new PooledByteBufAllocator(true, 0, 1, Limits.ARENA_PAGE_BYTES, Limits.ARENA_ORDER, 0, 0, false);
   }
 
@@ -142,9 +142,9 @@ public final class NettyLoop implements Loop {
     }
     try {
       task.run();
-    } catch (RuntimeException | Error broken) {
+    } catch (RuntimeException | Error failure) {
       closed.set(true);
-      faults.accept(broken);
+      onFailure.accept(failure);
     }
   }
 }

@@ -54,13 +54,13 @@ final class OpenCalls {
   }
 
   /**
-   * @param flows whether the socket still accepts data; calls that would close the connection then wait, because they
-   *     may not have been sent yet
+   * @param isSending whether the socket still accepts data; calls that would close the connection then wait, because
+   * they may not have been sent yet
    */
-  Map<Long, Call> overdue(long nowNanos, boolean flows) {
+  Map<Long, Call> overdue(long nowNanos, boolean isSending) {
     Map<Long, Call> overdue = new HashMap<>();
     calls.forEach((id, call) -> {
-      if (call.deadlineNanos - nowNanos <= 0 && (call.patient || !flows)) {
+      if (call.deadlineNanos - nowNanos <= 0 && (call.patient || !isSending)) {
         overdue.put(id, call);
       }
     });

@@ -15,7 +15,7 @@ final class PeerAddress {
   }
 
   /** Sets the URLs for later attempts. */
-  void move(List<String> to) {
+  void setUrls(List<String> to) {
     urls.set(parse(to));
   }
 

@@ -1,6 +1,6 @@
 package dev.keelson.raft.wire;
 
-import dev.keelson.raft.PeerPages;
+import dev.keelson.raft.PeerHttpHandler;
 import dev.keelson.raft.PeerTls;
 import dev.keelson.raft.traffic.PeerTraffic;
 import io.netty.bootstrap.ServerBootstrap;
@@ -43,9 +43,9 @@ public final class PeerListener {
   private static final Logger LOG = LoggerFactory.getLogger(PeerListener.class);
 
   /** The response for a removed member, which then stops. The text is etcd's. */
-  static final String EXPELLED = "the member has been permanently removed from the cluster";
+  static final String REMOVED = "the member has been permanently removed from the cluster";
 
-  private static final long CLOSE_MAX_MILLIS = 1_000;
+  private static final long CLOSE_TIMEOUT_MILLIS = 1_000;
   private static final String GREETING = "greeting";
   private static final String REQUESTS = "requests";
 
@@ -76,14 +76,14 @@ public final class PeerListener {
   private final PeerTraffic traffic;
   private final Map<Method, Handler> handlers = new EnumMap<>(Method.class);
   private final Map<Method, PartsHandler> partsHandlers = new EnumMap<>(Method.class);
-  private final AtomicReference<Set<Long>> expelled = new AtomicReference<>(Set.of());
+  private final AtomicReference<Set<Long>> removedIds = new AtomicReference<>(Set.of());
   private final AtomicReference<Set<Long>> superseded = new AtomicReference<>(Set.of());
-  private final AtomicReference<PeerPages> pages = new AtomicReference<>(PeerPages.NONE);
+  private final AtomicReference<PeerHttpHandler> httpHandler = new AtomicReference<>(PeerHttpHandler.NONE);
   private final AtomicReference<@Nullable PeerTls> tls = new AtomicReference<>();
   private final TlsMismatchLog tlsMismatchLog = new TlsMismatchLog();
   /** The last connection of each member that has sent a request, in the order of arrival. Owned by the loop. */
   private final Map<Long, Long> newest = new HashMap<>();
-  private long visits;
+  private long connectionCount;
   private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
   public PeerListener(
@@ -104,22 +104,22 @@ public final class PeerListener {
   }
 
   /** Sets the handler for HTTP requests, which come from clients that are not members. */
-  public void show(PeerPages to) {
-    pages.set(to);
+  public void setHttpHandler(PeerHttpHandler to) {
+    httpHandler.set(to);
   }
 
-  /** Sets the removed members, whose requests are refused with {@link #EXPELLED}. */
-  public void expel(Set<Long> memberIds) {
-    expelled.set(Set.copyOf(memberIds));
+  /** Sets the removed members, whose requests are refused with {@link #REMOVED}. */
+  public void setRemoved(Set<Long> memberIds) {
+    removedIds.set(Set.copyOf(memberIds));
   }
 
   /** Sets the member ids from before a restore. A peer that connects to one of them is refused as removed. */
-  public void supersede(Set<Long> memberIds) {
+  public void setSuperseded(Set<Long> memberIds) {
     superseded.set(Set.copyOf(memberIds));
   }
 
   /** From now on, accepts only connections with TLS. */
-  public void secure(PeerTls by) {
+  public void requireTls(PeerTls by) {
     tls.set(by);
   }
 
@@ -144,20 +144,20 @@ public final class PeerListener {
   private ChannelFuture bind(SocketAddress address) {
     ServerBootstrap bootstrap = new ServerBootstrap()
         .group(loop.group())
-        .childOption(ChannelOption.ALLOCATOR, loop.memory())
+        .childOption(ChannelOption.ALLOCATOR, loop.allocator())
         .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,
             new WriteBufferWaterMark(Limits.UNSENT_BYTES_MAX / 2, Limits.UNSENT_BYTES_MAX))
         .childHandler(new ChannelInitializer<Channel>() {
           @Override
-          protected void initChannel(Channel visitor) {
-            channels.add(visitor);
+          protected void initChannel(Channel accepted) {
+            channels.add(accepted);
             PeerTls engines = tls.get();
             if (engines != null) {
-              visitor.pipeline().addLast(new SslHandler(engines.visitor()),
-                  new TlsFailures(cause -> engines.visitFailed(visitor.remoteAddress(), cause)));
+              accepted.pipeline().addLast(new SslHandler(engines.serverEngine()),
+                  new TlsFailures(cause -> engines.inboundFailed(accepted.remoteAddress(), cause)));
             }
-            visitor.pipeline()
-                .addLast(new PageReader(pages::get, tlsMismatchLog))
+            accepted.pipeline()
+                .addLast(new PeerHttpDecoder(httpHandler::get, tlsMismatchLog))
                 .addLast(GREETING, Frame.decoder(Hello.BYTES))
                 .addLast(new IncomingConnection());
           }
@@ -169,14 +169,14 @@ public final class PeerListener {
   }
 
   public void close() {
-    if (!channels.close().awaitUninterruptibly(CLOSE_MAX_MILLIS)) {
+    if (!channels.close().awaitUninterruptibly(CLOSE_TIMEOUT_MILLIS)) {
       LOG.warn("timed out waiting for peer connections to close");
     }
   }
 
   /** One connection of another member. */
   private final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
-    private final long visit = ++visits;
+    private final long connectionNumber = ++connectionCount;
     private @Nullable Hello hello;
     private boolean lost;
 
@@ -188,11 +188,11 @@ public final class PeerListener {
       Frame frame = Frame.decode(bytes);
       Hello caller = hello;
       if (caller == null) {
-        greet(context, frame);
+        handleHello(context, frame);
       } else if (frame.kind() != Frame.Kind.REQUEST) {
         throw new IllegalArgumentException("a frame of kind " + frame.kind() + " where a request was expected");
-      } else if (expelled.get().contains(caller.from())) {
-        refuse(context, caller, EXPELLED);
+      } else if (removedIds.get().contains(caller.from())) {
+        refuse(context, caller, REMOVED);
       } else if (!admission.admits(caller.from(), caller.to())) {
         lost = true; // no response; TCP leaves no gaps, so nothing later is read from this connection either
       } else if (lost) {
@@ -209,7 +209,7 @@ public final class PeerListener {
         if (hello == null) {
           ChannelFuture _ = context.close();
         }
-      }, Limits.GREETING_MAX.toMillis(), TimeUnit.MILLISECONDS);
+      }, Limits.HELLO_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -228,16 +228,16 @@ public final class PeerListener {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
       LOG.debug("closing a peer connection: {}", cause.toString());
-      tlsMismatchLog.broke(context, cause);
+      tlsMismatchLog.connectionFailed(context, cause);
       ChannelFuture _ = context.close();
     }
 
-    private void greet(ChannelHandlerContext context, Frame frame) {
+    private void handleHello(ChannelHandlerContext context, Frame frame) {
       Hello received = Hello.of(frame.kind() == Frame.Kind.HELLO ? frame.payload().array() : new byte[0]);
       if (received.clusterId() != expected.clusterId() || received.to() != expected.to()) {
         String reason = "expected member %x of cluster %x, but reached member %x of cluster %x".formatted(
             received.to(), received.clusterId(), expected.to(), expected.clusterId());
-        refuse(context, received, superseded.get().contains(received.to()) ? EXPELLED : reason);
+        refuse(context, received, superseded.get().contains(received.to()) ? REMOVED : reason);
         return;
       }
       hello = received;
@@ -260,7 +260,7 @@ public final class PeerListener {
         parts.send(frame.payload().array(), sink);
         return;
       }
-      if (newest.merge(caller.from(), visit, Math::max) != visit) {
+      if (newest.merge(caller.from(), connectionNumber, Math::max) != connectionNumber) {
         // The peer has abandoned this connection and retried on another, so requests here are duplicates or stale.
         ChannelFuture _ = context.close();
         return;
@@ -273,22 +273,22 @@ public final class PeerListener {
       }
       long call = frame.call(); // the frame itself would stay in memory until the answer
       CompletableFuture<Payload> _ = handler.handle(frame.payload().array())
-          .whenComplete((answer, refused) -> {
+          .whenComplete((response, refused) -> {
             if (call == Frame.ONE_WAY) {
               return;
             }
-            if (answer != null) {
-              traffic.sent(caller.from(), answer.size());
+            if (response != null) {
+              traffic.sent(caller.from(), response.size());
             }
-            answer(context, call, answer, refused);
+            respond(context, call, response, refused);
           });
     }
 
-    private static void answer(
-        ChannelHandlerContext context, long call, @Nullable Payload answer, @Nullable Throwable refused) {
-      ChannelFuture _ = context.writeAndFlush(answer == null
+    private static void respond(
+        ChannelHandlerContext context, long call, @Nullable Payload response, @Nullable Throwable refused) {
+      ChannelFuture _ = context.writeAndFlush(response == null
           ? Frame.refusal(context.alloc(), call, refused == null ? "no response" : String.valueOf(refused.getMessage()))
-          : Frame.encode(context.alloc(), Frame.Kind.ANSWER, call, answer));
+          : Frame.encode(context.alloc(), Frame.Kind.ANSWER, call, response));
     }
   }
 }

@@ -18,16 +18,16 @@ import org.slf4j.LoggerFactory;
  */
 final class TlsMismatchLog {
   private static final Logger LOG = LoggerFactory.getLogger(TlsMismatchLog.class);
-  private static final Duration SILENCE = Duration.ofMinutes(1);
-  private static final String SAME_KIND = "peer URLs must be all http:// or all https://, and a cluster keeps the"
+  private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
+  private static final String SCHEME_REMEDY = "peer URLs must be all http:// or all https://, and a cluster keeps the"
       + " scheme it was created with; correct --listen-peer-urls, --initial-advertise-peer-urls and"
       + " --initial-cluster of the members that were added or changed last";
-  private static final String SAME_AUTHORITY = "each member needs a certificate from a CA that the others trust"
+  private static final String CA_REMEDY = "each member needs a certificate from a CA that the others trust"
       + " (--peer-trusted-ca-file); for keelson server without that flag, copy etcd/ca.crt and etcd/ca.key in"
       + " --cert-dir from the first member; also compare the clocks";
 
   private final Consumer<String> log;
-  private Optional<Long> saidNanos = Optional.empty();
+  private Optional<Long> loggedNanos = Optional.empty();
 
   TlsMismatchLog() {
     this(LOG::warn);
@@ -38,28 +38,29 @@ final class TlsMismatchLog {
   }
 
   /** Reports a peer that used TLS on a port without TLS. */
-  void spokeTls(ChannelHandlerContext caller) {
-    say(caller, "uses TLS, but this member does not: " + SAME_KIND);
+  void unexpectedTls(ChannelHandlerContext caller) {
+    logRateLimited(caller, "uses TLS, but this member does not: " + SCHEME_REMEDY);
   }
 
   /** Must be called when a connection broke, for any reason; most are ignored here. */
-  void broke(ChannelHandlerContext other, Throwable cause) {
+  void connectionFailed(ChannelHandlerContext other, Throwable cause) {
     for (var why = cause; why != null; why = why.getCause()) {
       if (why instanceof NotSslRecordException) {
-        say(other, "does not use TLS, but this member does: " + SAME_KIND);
+        logRateLimited(other, "does not use TLS, but this member does: " + SCHEME_REMEDY);
         return;
       }
       if (why instanceof SslHandshakeTimeoutException) {
-        say(other, "did not finish the TLS handshake in time; one of the machines or the network may be overloaded");
+        logRateLimited(other,
+            "did not finish the TLS handshake in time; one of the machines or the network may be overloaded");
         return;
       }
       if (why instanceof SSLException && isAboutCertificates(why)) {
-        say(other, "and this member do not accept each other's certificates (" + why.getMessage() + "): "
-            + SAME_AUTHORITY);
+        logRateLimited(other, "and this member do not accept each other's certificates (" + why.getMessage() + "): "
+            + CA_REMEDY);
         return;
       }
       if (why instanceof SSLHandshakeException) {
-        say(other, "and this member failed in the TLS handshake: " + why.getMessage());
+        logRateLimited(other, "and this member failed in the TLS handshake: " + why.getMessage());
         return;
       }
     }
@@ -71,10 +72,10 @@ final class TlsMismatchLog {
         || String.valueOf(failure.getMessage()).matches("(?is).*(certificate|unknown.(ca|authority)).*");
   }
 
-  private void say(ChannelHandlerContext other, String what) {
+  private void logRateLimited(ChannelHandlerContext other, String what) {
     long now = other.executor().ticker().nanoTime();
-    if (saidNanos.isEmpty() || now - saidNanos.get() >= SILENCE.toNanos()) {
-      saidNanos = Optional.of(now);
+    if (loggedNanos.isEmpty() || now - loggedNanos.get() >= LOG_INTERVAL.toNanos()) {
+      loggedNanos = Optional.of(now);
       log.accept("the peer at " + other.channel().remoteAddress() + " " + what);
     }
   }

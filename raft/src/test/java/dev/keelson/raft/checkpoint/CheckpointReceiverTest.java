@@ -45,13 +45,13 @@ final class CheckpointReceiverTest {
     Path in = directory.resolve("in");
     assertThrows(IOException.class, () -> receive(BEGIN, new Frame.File("kept"), new Frame.Content(CONTENT),
         end(CONTENT), new Frame.File("gone"), end(), new Frame.File("half"), new Frame.Content(CONTENT)));
-    Inventory known = Inventory.of(Inventory.take(in).toBytes());
+    Inventory known = Inventory.of(Inventory.scan(in).toBytes());
     assertEquals(Set.of("kept", "gone"), known.checksums().keySet());
     assertTrue(known.has("kept", in.resolve("kept")));
     assertFalse(known.has("kept", in.resolve("gone")));
     receive(BEGIN, new Frame.Known("kept"), new Frame.File("half"), new Frame.Content(CONTENT), end(CONTENT),
         new Frame.End(2));
-    assertEquals(List.of(in.resolve("half"), in.resolve("kept")), Trees.files(in));
+    assertEquals(List.of(in.resolve("half"), in.resolve("kept")), FileTrees.files(in));
     assertEquals("some content", Files.readString(in.resolve("kept")));
   }
 
@@ -60,7 +60,7 @@ final class CheckpointReceiverTest {
     freeBytes = FreeSpace.FREE_BYTES_MIN - 1;
     IOException refused = assertThrows(IOException.class, () -> receive(BEGIN, new Frame.File("a"), end()));
     assertTrue(String.valueOf(refused.getMessage()).contains("127 MiB left"), refused::toString);
-    assertEquals(List.of(), Trees.files(directory.resolve("in")));
+    assertEquals(List.of(), FileTrees.files(directory.resolve("in")));
   }
 
   static Stream<List<Frame>> broken() {

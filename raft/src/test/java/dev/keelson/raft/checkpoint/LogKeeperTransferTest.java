@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.raft.apply.ApplierGate;
 import dev.keelson.raft.apply.EntryApplier;
-import dev.keelson.raft.proposal.ProposalBook;
+import dev.keelson.raft.proposal.PendingProposals;
 import dev.keelson.raft.wire.Dialer;
 import dev.keelson.raft.wire.Links;
 import dev.keelson.raft.wire.NettyLoop;
@@ -90,7 +90,7 @@ final class LogKeeperTransferTest {
   void nothing_more_is_applied_before_it_is_known_that_the_state_was_replaced() throws Exception {
     List<String> order = new CopyOnWriteArrayList<>();
     var applier = new EntryApplier(
-        gate, new ProposalBook(new SplittableRandom(1), SystemTime.CLOCK), SELF, (_, _) -> order.add("applied"));
+        gate, new PendingProposals(new SplittableRandom(1), SystemTime.CLOCK), SELF, (_, _) -> order.add("applied"));
     Thread applying = new Thread(() -> applier.skip(POSITION));
     reported = () -> {
       applying.start();
@@ -171,18 +171,18 @@ final class LogKeeperTransferTest {
 
   private static final class NoLog implements LogKeeper.Log {
     @Override
-    public void durableTo(LogPosition position) {}
+    public void markDurable(LogPosition position) {}
 
     @Override
     public void purge(long index) {}
 
     @Override
-    public long needed() {
+    public long firstNeededIndex() {
       return Long.MAX_VALUE;
     }
 
     @Override
-    public boolean isBeyond(long bytesMax) {
+    public boolean exceeds(long bytesMax) {
       return false;
     }
   }

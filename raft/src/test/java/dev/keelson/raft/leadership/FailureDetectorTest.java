@@ -107,7 +107,7 @@ final class FailureDetectorTest implements FailureDetector.Group {
     assertEquals(Map.of(), lost, "only a leader reports");
     for (var next : List.of(new MemberRole.Leaderless(2), new MemberRole.Leading(2))) {
       role = next;
-      loop.run(detector::turn);
+      loop.run(detector::tick);
     }
     assertEquals(Map.of(1L, MemberLoss.DOWN), lost);
     heard.put(1L, nanos.get());
@@ -131,7 +131,7 @@ final class FailureDetectorTest implements FailureDetector.Group {
   private FailureDetector start(long self) throws InterruptedException {
     var detector = new FailureDetector(loop.loop(), nanos::get, this, self, Duration.ofSeconds(1));
     detector.addListener(now -> lost = now);
-    loop.run(detector::turn);
+    loop.run(detector::tick);
     return detector;
   }
 
@@ -152,7 +152,7 @@ final class FailureDetectorTest implements FailureDetector.Group {
   }
 
   @Override
-  public long heardNanos(long memberId, long otherwise) {
+  public long lastReceivedNanos(long memberId, long otherwise) {
     return Math.max(heard.getOrDefault(memberId, otherwise), otherwise);
   }
 

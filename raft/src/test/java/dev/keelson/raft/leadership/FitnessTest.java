@@ -15,7 +15,8 @@ class FitnessTest {
       "READY DISK_SHORT, 3, false", "READY UNAVAILABLE, 3, false", "READY READY DISK_SHORT, 4, false",
       "READY READY READY DISK_SHORT, 5, true", "READY READY READY UNKNOWN, 5, false"})
   void the_others_suffice_if_a_majority_of_all_has_room(String others, int voters, boolean expected) {
-    assertEquals(expected, Fitness.suffice(Arrays.stream(others.split(" ")).map(Fitness::valueOf).toList(), voters));
+    assertEquals(expected, Fitness.formMajority(Arrays.stream(others.split(" ")).map(Fitness::valueOf).toList(),
+        voters));
   }
 
   @Test

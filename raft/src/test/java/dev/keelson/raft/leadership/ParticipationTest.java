@@ -22,7 +22,7 @@ class ParticipationTest {
       var member = new StepAside(loop.loop(), new Voters(others), id, PATIENCE_TURNS);
       loop.run(() -> member.reportDisk(true, false));
       for (int turn = 0; turn <= PATIENCE_TURNS; turn++) {
-        loop.run(member::turn);
+        loop.run(member::tick);
       }
       assertEquals(expected, member.participation());
     }

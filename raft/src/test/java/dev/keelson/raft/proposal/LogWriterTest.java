@@ -29,7 +29,7 @@ final class LogWriterTest {
   private final Leadership leadership = new Leadership(
       still.loop(), SystemTime.CLOCK, () -> new MemberRole.Leading(TERM), _ -> true, new NoListener(),
       Duration.ofSeconds(1));
-  private final ProposalBook book = new ProposalBook(new SplittableRandom(1), SystemTime.CLOCK);
+  private final PendingProposals book = new PendingProposals(new SplittableRandom(1), SystemTime.CLOCK);
   private final Proposer own = new Proposer(still.loop(), SystemTime.CLOCK, book, leadership,
       (_, _) -> CompletableFuture.failedFuture(new IllegalStateException("a leader forwards nothing")), 1);
   private final LogWriter writer = new LogWriter(still.loop(), leadership, own, this::append, 1);
@@ -39,8 +39,8 @@ final class LogWriterTest {
 
   @BeforeEach
   void lead() throws Exception {
-    own.whileLeading(writer::turn);
-    still.run(() -> leadership.review(1));
+    own.whileLeading(writer::writePending);
+    still.run(() -> leadership.refresh(1));
   }
 
   @AfterEach
@@ -111,11 +111,11 @@ final class LogWriterTest {
     assertEquals(List.of(1, 1, 2), sizes());
     var proposal = new Proposal(7, new byte[] {1}, Proposal.ANY_TERM, new Deadline(0, 0, 0));
     var chunk = new Chunk(TERM, 2, 7, 1, Bytes.wrap(EntryCodec.chunk(2, List.of(proposal))));
-    var answers = new ArrayList<CompletableFuture<Chunk.Answer>>();
+    var answers = new ArrayList<CompletableFuture<Chunk.Result>>();
     still.run(() -> answers.add(writer.offer(chunk)));
     assertFalse(answers.getFirst().isDone());
     propose(1);
     assertEquals(List.of(1, 1, 2, 2), sizes());
-    assertEquals(Chunk.Answer.APPENDED, answers.getFirst().join());
+    assertEquals(Chunk.Result.APPENDED, answers.getFirst().join());
   }
 }

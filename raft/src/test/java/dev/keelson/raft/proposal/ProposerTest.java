@@ -29,17 +29,17 @@ final class ProposerTest {
   private final AtomicReference<MemberRole> truth = new AtomicReference<>(new MemberRole.Following(5, 2));
   private final Leadership leadership =
       new Leadership(still.loop(), SystemTime.CLOCK, truth::get, _ -> true, new NoListener(), Duration.ofSeconds(1));
-  private final ProposalBook book = new ProposalBook(new SplittableRandom(1), SystemTime.CLOCK);
+  private final PendingProposals book = new PendingProposals(new SplittableRandom(1), SystemTime.CLOCK);
   private final List<Sent> sent = new CopyOnWriteArrayList<>();
   private final Proposer proposer =
       new Proposer(still.loop(), SystemTime.CLOCK, book, leadership, this::forward, 1);
 
-  private record Sent(Chunk chunk, CompletableFuture<Chunk.Answer> answer) {}
+  private record Sent(Chunk chunk, CompletableFuture<Chunk.Result> answer) {}
 
   @BeforeEach
   void follow() throws Exception {
-    leadership.addListener(_ -> proposer.turn());
-    still.run(() -> leadership.review(1));
+    leadership.addListener(_ -> proposer.sendPending());
+    still.run(() -> leadership.refresh(1));
   }
 
   @AfterEach
@@ -60,8 +60,8 @@ final class ProposerTest {
     for (int i = 0; i < 5; i++) {
       CompletableFuture<Reply> _ = propose();
     }
-    still.run(() -> sent.get(0).answer.complete(Chunk.Answer.APPENDED));
-    still.run(() -> sent.get(1).answer.complete(Chunk.Answer.APPENDED));
+    still.run(() -> sent.get(0).answer.complete(Chunk.Result.APPENDED));
+    still.run(() -> sent.get(1).answer.complete(Chunk.Result.APPENDED));
     CompletableFuture<Reply> _ = propose();
     CompletableFuture<Reply> _ = propose();
     assertEquals(List.of(1, 1, 3), sent.stream().map(each -> each.chunk.count()).toList());
@@ -72,7 +72,7 @@ final class ProposerTest {
   @Test
   void a_refused_proposal_goes_again() throws Exception {
     CompletableFuture<Reply> _ = propose();
-    still.run(() -> sent.getFirst().answer.complete(Chunk.Answer.REFUSED));
+    still.run(() -> sent.getFirst().answer.complete(Chunk.Result.REFUSED));
     retried();
     assertEquals(2, sent.size());
   }
@@ -91,11 +91,11 @@ final class ProposerTest {
     CompletableFuture<Reply> _ = propose();
     still.run(() -> sent.get(0).answer.completeExceptionally(new IllegalStateException("lost")));
     retried();
-    still.run(() -> sent.get(1).answer.complete(Chunk.Answer.REFUSED));
+    still.run(() -> sent.get(1).answer.complete(Chunk.Result.REFUSED));
     CompletableFuture<Reply> _ = propose();
     retried();
     assertEquals(sent.get(0).chunk.number(), sent.get(2).chunk.number());
-    still.run(() -> sent.get(2).answer.complete(Chunk.Answer.APPENDED));
+    still.run(() -> sent.get(2).answer.complete(Chunk.Result.APPENDED));
     assertEquals(4, sent.size());
     assertFalse(sent.get(3).chunk.number() == sent.get(0).chunk.number());
   }
@@ -103,11 +103,11 @@ final class ProposerTest {
   @Test
   void an_appended_proposal_goes_again_only_when_a_later_term_is_applied_without_it() throws Exception {
     CompletableFuture<Reply> _ = propose();
-    still.run(() -> sent.getFirst().answer.complete(Chunk.Answer.APPENDED));
+    still.run(() -> sent.getFirst().answer.complete(Chunk.Result.APPENDED));
     still.run(() -> proposer.termApplied(5));
     assertEquals(1, sent.size());
     truth.set(new MemberRole.Following(6, 3));
-    still.run(() -> leadership.review(1));
+    still.run(() -> leadership.refresh(1));
     assertEquals(1, sent.size());
     still.run(() -> proposer.termApplied(6));
     assertEquals(2, sent.size());
@@ -118,10 +118,10 @@ final class ProposerTest {
   void a_refusal_that_comes_after_the_next_leader_has_the_proposal_sends_no_second_copy() throws Exception {
     CompletableFuture<Reply> _ = propose();
     truth.set(new MemberRole.Following(6, 3));
-    still.run(() -> leadership.review(1));
+    still.run(() -> leadership.refresh(1));
     still.run(() -> proposer.termApplied(6));
     assertEquals(2, sent.size());
-    still.run(() -> sent.getFirst().answer.complete(Chunk.Answer.REFUSED));
+    still.run(() -> sent.getFirst().answer.complete(Chunk.Result.REFUSED));
     retried();
     assertEquals(2, sent.size());
   }
@@ -129,7 +129,7 @@ final class ProposerTest {
   @Test
   void a_proposal_that_a_checkpoint_may_contain_is_not_repeated() throws Exception {
     CompletableFuture<Reply> reply = propose();
-    still.run(() -> sent.getFirst().answer.complete(Chunk.Answer.APPENDED));
+    still.run(() -> sent.getFirst().answer.complete(Chunk.Result.APPENDED));
     still.run(proposer::stateReplaced);
     still.run(() -> proposer.termApplied(9));
     assertTrue(reply.isCompletedExceptionally());
@@ -151,12 +151,12 @@ final class ProposerTest {
   void a_proposal_loses_its_grace_after_a_timeout_without_a_leader() throws Exception {
     CompletableFuture<Reply> plain = proposer.propose(new byte[1], Duration.ofNanos(1), Duration.ZERO);
     CompletableFuture<Reply> patient = proposer.propose(new byte[1], Duration.ofNanos(1), Duration.ofHours(1));
-    still.run(proposer::sweep);
+    still.run(proposer::expireOverdue);
     assertTrue(plain.isCompletedExceptionally());
     assertFalse(patient.isDone());
     truth.set(new MemberRole.Leaderless(5));
-    still.run(() -> leadership.review(1));
-    still.run(proposer::sweep);
+    still.run(() -> leadership.refresh(1));
+    still.run(proposer::expireOverdue);
     assertTrue(patient.isCompletedExceptionally());
   }
 
@@ -179,8 +179,8 @@ final class ProposerTest {
     still.runAfter(Limits.RETRY_DELAY.multipliedBy(2), () -> { });
   }
 
-  private CompletableFuture<Chunk.Answer> forward(long leaderId, Chunk chunk) {
-    CompletableFuture<Chunk.Answer> answer = new CompletableFuture<>();
+  private CompletableFuture<Chunk.Result> forward(long leaderId, Chunk chunk) {
+    CompletableFuture<Chunk.Result> answer = new CompletableFuture<>();
     sent.add(new Sent(chunk, answer));
     return answer;
   }

@@ -69,7 +69,7 @@ final class LostLogTest {
     TestCluster.Running member = cluster.leader();
     Await.until("the state is on disk", () -> {
       put(member, "k", "v");
-      return member.replica().figures().snapshots() > 0;
+      return member.replica().stats().snapshots() > 0;
     });
     put(member, "k", "last");
     return member.applier().commands().size();

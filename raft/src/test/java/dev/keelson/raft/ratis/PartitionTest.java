@@ -97,7 +97,7 @@ final class PartitionTest {
     try (TestCluster cluster = TestCluster.hasty(3, directory)) {
       TestCluster.Running old = cluster.leader();
       cluster.network.cut(old.id());
-      CompletableFuture<byte[]> question = old.replica().askLeader(new byte[] {'?'}, Duration.ofMillis(1_500));
+      CompletableFuture<byte[]> question = old.replica().queryLeader(new byte[] {'?'}, Duration.ofMillis(1_500));
       assertThrows(ExecutionException.class, question::get);
     }
   }

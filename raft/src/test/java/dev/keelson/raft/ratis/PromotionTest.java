@@ -155,7 +155,7 @@ final class PromotionTest {
       cluster.network.cut(cluster.follower().id());
       var _ = leader.replica().propose(TestCluster.putCommand("during", "1"), TestCluster.PATIENCE);
       Running learner = cluster.member(cluster.addLearner());
-      Await.until("a checkpoint came", () -> learner.replica().figures().checkpointsReceived() > 0);
+      Await.until("a checkpoint came", () -> learner.replica().stats().checkpointsReceived() > 0);
       cluster.network.heal();
       cluster.putOnAll(leader, "after", "1");
     }

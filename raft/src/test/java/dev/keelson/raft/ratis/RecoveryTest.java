@@ -68,7 +68,7 @@ final class RecoveryTest {
       }
       cluster.start(away);
       cluster.awaitSame(20);
-      assertEquals(0, cluster.member(away).replica().figures().checkpointsReceived());
+      assertEquals(0, cluster.member(away).replica().stats().checkpointsReceived());
     }
   }
 
@@ -113,12 +113,12 @@ final class RecoveryTest {
       travels.get();
       fillSegments(leader);
       arrives.complete(null);
-      Await.until("a checkpoint came", () -> back.replica().figures().checkpointsReceived() > 0);
+      Await.until("a checkpoint came", () -> back.replica().stats().checkpointsReceived() > 0);
       for (TestCluster.Running member : cluster.all()) {
         put(member, "k", "and on");
       }
       cluster.awaitSame(1);
-      assertEquals(1, back.replica().figures().checkpointsReceived());
+      assertEquals(1, back.replica().stats().checkpointsReceived());
       assertTrue(Files.notExists(directory.resolve(Long.toHexString(away)).resolve("checkpoints").resolve("outgoing")));
     }
   }
@@ -132,7 +132,7 @@ final class RecoveryTest {
       Path oldSegment = Collections.max(segments(away), Comparator.comparingLong(RecoveryTest::firstIndex));
       byte[] oldEntries = Files.readAllBytes(oldSegment);
       TestCluster.Running back = cluster.start(away);
-      Await.until("a checkpoint came", () -> back.replica().figures().checkpointsReceived() > 0);
+      Await.until("a checkpoint came", () -> back.replica().stats().checkpointsReceived() > 0);
       cluster.awaitSame(1);
       cluster.stop(away);
 

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.base.meter.Histogram;
-import dev.keelson.raft.AppendFigures;
-import dev.keelson.raft.PeerFigures;
-import dev.keelson.raft.WriteFigures;
+import dev.keelson.raft.AppendStats;
+import dev.keelson.raft.PeerStats;
+import dev.keelson.raft.WriteStats;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.model.Bytes;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +33,7 @@ final class ReplicationTest {
       assertEquals(new Reply.Done(1), put(cluster.leader(), "k", "v"));
       cluster.leader().replica().readBarrier(PATIENCE).get();
       assertEquals(Optional.of(Bytes.utf8("v")), cluster.leader().applier().value(Bytes.utf8("k")));
-      WriteFigures writes = cluster.leader().replica().figures().writes();
+      WriteStats writes = cluster.leader().replica().stats().writes();
       for (Histogram stage : List.of(writes.proposed(), writes.committed(), writes.applied())) {
         assertEquals(1, stage.counts().stream().mapToLong(count -> count).sum());
       }
@@ -55,7 +55,7 @@ final class ReplicationTest {
     }
   }
 
-  /** Fails when an upgrade of Ratis makes {@link dev.keelson.raft.ratis.rpc.FollowerSteps} idle. */
+  /** Fails when an upgrade of Ratis makes {@link dev.keelson.raft.ratis.rpc.FollowerExecutor} idle. */
   @Test
   void followers_end_appends_without_a_pool_of_threads() throws Exception {
     try (TestCluster cluster = TestCluster.calm(3, directory)) {
@@ -122,14 +122,14 @@ final class ReplicationTest {
       TestCluster.Running leader = cluster.leader();
       put(leader, "k", "v");
       cluster.awaitSame(1);
-      AppendFigures atLeader = leader.replica().appends();
+      AppendStats atLeader = leader.replica().appendStats();
       assertEquals(2, atLeader.followers().size());
       assertTrue(atLeader.sent().count() >= 2, atLeader::toString);
       assertTrue(atLeader.followers().values().stream().anyMatch(follower -> follower.succeeded() > 0),
           atLeader::toString);
       for (TestCluster.Running member : cluster.all()) {
         boolean follows = member.id() != leader.id();
-        assertEquals(follows, member.replica().appends().received().count() > 0, member.toString());
+        assertEquals(follows, member.replica().appendStats().received().count() > 0, member.toString());
       }
     }
   }
@@ -140,10 +140,10 @@ final class ReplicationTest {
       TestCluster.Running follower = cluster.follower();
       put(follower, "k", "v");
       long leader = cluster.leader().id();
-      PeerFigures toLeader = Objects.requireNonNull(follower.replica().peers().get(leader));
+      PeerStats toLeader = Objects.requireNonNull(follower.replica().peerStats().get(leader));
       assertTrue(toLeader.sentBytes() > 0 && toLeader.receivedBytes() > 0, toLeader::toString);
       for (TestCluster.Running member : cluster.all()) {
-        Await.until("both others have answered " + member.id(), () -> member.replica().peers().values().stream()
+        Await.until("both others have answered " + member.id(), () -> member.replica().peerStats().values().stream()
             .filter(peer -> peer.roundTrips().sumSeconds() > 0).count() == 2);
       }
     }
@@ -154,7 +154,7 @@ final class ReplicationTest {
     try (TestCluster cluster = TestCluster.calm(3, directory)) {
       String leader = Long.toHexString(cluster.leader().id());
       for (TestCluster.Running member : cluster.all()) {
-        byte[] answer = member.replica().askLeader("what".getBytes(StandardCharsets.UTF_8), PATIENCE).get();
+        byte[] answer = member.replica().queryLeader("what".getBytes(StandardCharsets.UTF_8), PATIENCE).get();
         assertEquals(leader + " heard what", new String(answer, StandardCharsets.UTF_8));
       }
     }

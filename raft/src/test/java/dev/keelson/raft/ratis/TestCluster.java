@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.raft.LeadershipListener;
-import dev.keelson.raft.PeerPages;
+import dev.keelson.raft.PeerHttpHandler;
 import dev.keelson.raft.ReplicaDependencies;
 import dev.keelson.raft.ReplicaSettings;
 import dev.keelson.raft.ReservedPorts;
@@ -127,7 +127,7 @@ final class TestCluster implements AutoCloseable {
             (Long.toHexString(id) + " heard " + Bytes.wrap(question)).getBytes(UTF_8)),
         new Recorder(id),
         (what, cause) -> faults.add(new AssertionError(what, cause)),
-        PeerPages.NONE,
+        PeerHttpHandler.NONE,
         Optional.empty());
     RatisReplica replica = RatisReplica.open(
         settings(id, start), dependencies, SystemTime.CLOCK, new SplittableRandom(id * 1_000 + starts++), network,
@@ -154,7 +154,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   void announceMembers() {
-    all().forEach(member -> member.replica().members(seenBy(member.id()), Set.of()));
+    all().forEach(member -> member.replica().setMembers(seenBy(member.id()), Set.of()));
   }
 
   private List<Member> seenBy(long id) {

@@ -33,7 +33,7 @@ final class ConfirmationRoundsTest {
   @BeforeEach
   void lead() throws Exception {
     leadership.addListener(_ -> confirmationRounds.roleChanged());
-    still.run(() -> leadership.review(1));
+    still.run(() -> leadership.refresh(1));
   }
 
   @AfterEach
@@ -67,7 +67,7 @@ final class ConfirmationRoundsTest {
   @Test
   void an_answer_by_a_way_that_the_round_did_not_use_does_not_confirm() throws Exception {
     CompletableFuture<Long> index = confirm();
-    still.run(() -> confirmationRounds.answered(2, new Object(), 11, TERM));
+    still.run(() -> confirmationRounds.onResponse(2, new Object(), 11, TERM));
     assertFalse(index.isDone());
   }
 
@@ -92,7 +92,7 @@ final class ConfirmationRoundsTest {
   void losing_leadership_ends_every_round_without_an_answer() throws Exception {
     CompletableFuture<Long> index = confirm();
     truth.set(new MemberRole.Following(TERM + 1, 2));
-    still.run(() -> leadership.review(1));
+    still.run(() -> leadership.refresh(1));
     assertTrue(index.isCompletedExceptionally());
     assertTrue(confirm().isCompletedExceptionally());
   }
@@ -111,7 +111,7 @@ final class ConfirmationRoundsTest {
   }
 
   private void answer(long member, long number, long term) throws InterruptedException {
-    still.run(() -> confirmationRounds.answered(member, FakeHeartbeats.connection(member), number, term));
+    still.run(() -> confirmationRounds.onResponse(member, FakeHeartbeats.connection(member), number, term));
   }
 
   private static final class FakeHeartbeats implements Heartbeats {
@@ -124,7 +124,7 @@ final class ConfirmationRoundsTest {
     }
 
     @Override
-    public List<Beat> beats() {
+    public List<Target> targets() {
       return List.of(new FakeBeat(2, mark, sent), new FakeBeat(3, mark, sent));
     }
 
@@ -139,10 +139,10 @@ final class ConfirmationRoundsTest {
     }
 
     @Override
-    public void listen(boolean on) {}
+    public void reportResponses(boolean on) {}
   }
 
-  private record FakeBeat(long memberId, long mark, List<Long> sent) implements Heartbeats.Beat {
+  private record FakeBeat(long memberId, long mark, List<Long> sent) implements Heartbeats.Target {
     @Override
     public Object connection() {
       return FakeHeartbeats.connection(memberId);

@@ -36,7 +36,7 @@ final class ReadIndexQueueTest {
 
   @BeforeEach
   void follow() throws Exception {
-    still.run(() -> leadership.review(1));
+    still.run(() -> leadership.refresh(1));
   }
 
   @AfterEach
@@ -90,7 +90,7 @@ final class ReadIndexQueueTest {
 
   private void become(MemberRole next) throws InterruptedException {
     role.set(next);
-    still.run(() -> leadership.review(1));
+    still.run(() -> leadership.refresh(1));
   }
 
   private CompletableFuture<Void> read(Duration grace) throws InterruptedException {
@@ -101,7 +101,7 @@ final class ReadIndexQueueTest {
 
   private void pass(Duration time) throws InterruptedException {
     now.addAndGet(time.toNanos());
-    still.run(reads::sweep);
+    still.run(reads::expireOverdue);
   }
 
   private static Kind failure(CompletableFuture<Void> read) {

@@ -2,7 +2,7 @@ package dev.keelson.raft.traffic;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.raft.AppendFigures;
+import dev.keelson.raft.AppendStats;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -16,8 +16,8 @@ class AppendTrafficTest {
 
   @Test
   void a_follower_that_was_never_sent_to_has_nothing() {
-    traffic.begin(FOLLOWER);
-    assertEquals(new AppendFigures.Follower(0, 0, 0, 0, 0, 0, 0), follower());
+    traffic.addFollower(FOLLOWER);
+    assertEquals(new AppendStats.Follower(0, 0, 0, 0, 0, 0, 0), follower());
   }
 
   @Test
@@ -37,16 +37,16 @@ class AppendTrafficTest {
   void what_was_overtaken_or_refused_has_failed() {
     traffic.sent(FOLLOWER, 1, 10);
     traffic.sent(FOLLOWER, 2, 10);
-    traffic.answered(FOLLOWER, 2, true);
+    traffic.responded(FOLLOWER, 2, true);
     traffic.sent(FOLLOWER, 3, 10);
-    traffic.answered(FOLLOWER, 3, false);
+    traffic.responded(FOLLOWER, 3, false);
     assertEquals(2, follower().failed());
     assertEquals(1, follower().succeeded());
   }
 
   @Test
   void answers_to_heartbeats_are_not_counted() {
-    traffic.answered(FOLLOWER, 1, true);
+    traffic.responded(FOLLOWER, 1, true);
     assertEquals(0, follower().succeeded());
   }
 
@@ -56,7 +56,7 @@ class AppendTrafficTest {
       traffic.received(i < 800 ? 1_000_000 : 100);
       millis.addAndGet(1);
     }
-    var received = traffic.figures().received();
+    var received = traffic.stats().received();
     assertEquals(1_000, received.count());
     assertEquals(200 / 0.199, received.requestsPerSecond(), 1e-6);
     assertEquals(20_000 / 0.199, received.bytesPerSecond(), 1e-6);
@@ -68,16 +68,16 @@ class AppendTrafficTest {
     millis.addAndGet(1);
     traffic.received(10);
     millis.addAndGet(1_001);
-    assertEquals(new AppendFigures.Flow(2, 0, 0), traffic.figures().received());
+    assertEquals(new AppendStats.Flow(2, 0, 0), traffic.stats().received());
   }
 
   private void answer(long number, long took) {
     traffic.sent(FOLLOWER, number, 10);
     millis.addAndGet(took);
-    traffic.answered(FOLLOWER, number, true);
+    traffic.responded(FOLLOWER, number, true);
   }
 
-  private AppendFigures.Follower follower() {
-    return Objects.requireNonNull(traffic.figures().followers().get(FOLLOWER));
+  private AppendStats.Follower follower() {
+    return Objects.requireNonNull(traffic.stats().followers().get(FOLLOWER));
   }
 }

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.base.time.Time;
-import dev.keelson.raft.PeerPages;
+import dev.keelson.raft.PeerHttpHandler;
 import dev.keelson.raft.ReservedPorts;
 import dev.keelson.raft.traffic.PeerTraffic;
 import dev.keelson.store.model.Bytes;
@@ -154,7 +154,7 @@ class LinkTest {
         echo();
         current.set(address.getAddress());
         while (!lost.isDone()) {
-          onLoop(_ -> links.sweep());
+          onLoop(_ -> links.expireOverdue());
         }
         assertEquals("its host name resolves to a new address", requireNonNull(failure(lost).getCause()).getMessage());
         assertArrayEquals("hello".getBytes(UTF_8), ask("hello").get());
@@ -177,7 +177,7 @@ class LinkTest {
   @Test
   void a_malformed_url_only_makes_its_member_unreachable() throws Exception {
     for (String url : List.of("http://a b:1/x", "http://127.0.0.1:99999", "http://:", "unix://")) {
-      onLoop(called -> links.reach(Map.of(called, List.of(url))));
+      onLoop(called -> links.setUrls(Map.of(called, List.of(url))));
       onLoop(links::reconnect);
       assertTrue(failure(ask("anybody?")) instanceof IOException, url);
     }
@@ -187,11 +187,11 @@ class LinkTest {
   void a_member_that_raft_names_is_reached_as_soon_as_somebody_says_where_it_is() throws Exception {
     Links blank = new Links(loop, SystemTime.CLOCK, CLUSTER, CALLER, Map.of(),
         new Dialer(loop, PAYLOAD_BYTES_MAX, Optional.empty()), Duration.ofSeconds(20));
-    Link link = blank.toNamed(CALLED);
+    Link link = blank.toOrCreate(CALLED);
     failure(blank.call(CALLED, Method.ASK, new byte[1]));
     assertTrue(link.isDown());
     echo();
-    onLoop(called -> blank.reach(Map.of(called, List.of("http://127.0.0.1:" + address.getPort()))));
+    onLoop(called -> blank.setUrls(Map.of(called, List.of("http://127.0.0.1:" + address.getPort()))));
     onLoop(blank::reconnect);
     assertArrayEquals(new byte[1], blank.call(CALLED, Method.ASK, new byte[1]).get());
     blank.close();
@@ -205,7 +205,7 @@ class LinkTest {
     server.open(List.of(address));
     CompletableFuture<byte[]> late = ask("?");
     while (!late.isDone()) {
-      onLoop(_ -> links.sweep());
+      onLoop(_ -> links.expireOverdue());
     }
     assertTrue(failure(late) instanceof TimeoutException, () -> failure(late).toString());
     assertFalse(links.to(CALLED).isDown());
@@ -220,9 +220,9 @@ class LinkTest {
     links.call(CALLED, Method.READ_INDEX, new byte[0]).get();
     CompletableFuture<byte[]> other = ask("?");
     CompletableFuture<byte[]> late =
-        links.to(CALLED).callOrBreak(Method.APPEND, Payload.of(new byte[0]), Duration.ofMillis(1));
+        links.to(CALLED).callOrDisconnect(Method.APPEND, Payload.of(new byte[0]), Duration.ofMillis(1));
     while (!late.isDone()) {
-      onLoop(_ -> links.sweep());
+      onLoop(_ -> links.expireOverdue());
     }
     failure(other);
     server.close();
@@ -242,7 +242,7 @@ class LinkTest {
     CompletableFuture<Void> probe = links.probe(CALLED);
     onLoop(_ -> { }); // both are on their way
     now.addAndGet(Duration.ofMinutes(1).toNanos());
-    onLoop(_ -> links.sweep());
+    onLoop(_ -> links.expireOverdue());
     assertThrows(ExecutionException.class, () -> probe.get(30, TimeUnit.SECONDS));
     failure(vote);
   }
@@ -281,8 +281,8 @@ class LinkTest {
 
   @Test
   void a_browser_is_shown_a_page() throws Exception {
-    server.show((method, path) -> CompletableFuture.completedFuture(
-        new PeerPages.Page("200 OK", Map.of("Content-Type", "text/plain"), Bytes.utf8(method + " " + path))));
+    server.setHttpHandler((method, path) -> CompletableFuture.completedFuture(
+        new PeerHttpHandler.Response("200 OK", Map.of("Content-Type", "text/plain"), Bytes.utf8(method + " " + path))));
     echo();
     try (Socket browser = new Socket(address.getAddress(), address.getPort())) {
       browser.getOutputStream().write("GET /members?x=1 HTTP/1.1\r\nHost: here\r\n\r\n".getBytes(UTF_8));
@@ -294,10 +294,10 @@ class LinkTest {
   @Test
   void a_member_that_was_removed_is_told_so() throws Exception {
     CompletableFuture<Void> reported = new CompletableFuture<>();
-    links.whenExpelled(() -> reported.complete(null));
+    links.whenRemoved(() -> reported.complete(null));
     echo();
     ask("as a member").get();
-    server.expel(Set.of(CALLER));
+    server.setRemoved(Set.of(CALLER));
     failure(ask("as a stranger"));
     reported.get();
   }
@@ -332,7 +332,7 @@ class LinkTest {
       }
     }));
     server.open(List.of(address));
-    Iterator<byte[]> parts = links.parts(CALLED, Method.CHECKPOINT, new byte[0]);
+    Iterator<byte[]> parts = links.openStream(CALLED, Method.CHECKPOINT, new byte[0]);
     int taken = 0;
     while (parts.hasNext()) {
       assertEquals(PAYLOAD_BYTES_MAX / 4, parts.next().length);
@@ -346,7 +346,7 @@ class LinkTest {
   void parts_that_break_off_end_in_a_failure() throws Exception {
     server.onParts(Method.CHECKPOINT, (_, sink) -> sink.fail("another checkpoint is being sent"));
     server.open(List.of(address));
-    Iterator<byte[]> parts = links.parts(CALLED, Method.CHECKPOINT, new byte[0]);
+    Iterator<byte[]> parts = links.openStream(CALLED, Method.CHECKPOINT, new byte[0]);
     UncheckedIOException refused = assertThrows(UncheckedIOException.class, parts::hasNext);
     assertTrue(refused.toString().contains("another checkpoint is being sent"), refused.toString());
   }

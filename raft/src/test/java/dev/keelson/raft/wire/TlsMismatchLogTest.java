@@ -25,13 +25,13 @@ class TlsMismatchLogTest {
   private final class Receiver extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      trouble.broke(context, cause);
+      trouble.connectionFailed(context, cause);
     }
   }
 
   @Test
   void a_caller_with_tls_is_named_where_there_is_none_and_hung_up_on() {
-    var plain = new EmbeddedChannel(new PageReader(() -> {
+    var plain = new EmbeddedChannel(new PeerHttpDecoder(() -> {
       throw new AssertionError("this is no request for a page");
     }, trouble));
     plain.writeInbound(Unpooled.wrappedBuffer(new byte[] {22, 3, 1, 0, 5}));

@@ -40,9 +40,9 @@ public final class Acceptor {
   }
 
   /** Limits the total time of a connection. With only read timeouts, a slow client could hold a slot for hours. */
-  public static Service within(Duration timeMax, Service service) {
+  public static Service withTimeout(Duration timeout, Service service) {
     return client -> {
-      var limit = Workers.SYSTEM.named("connection timeout").firstAfter(timeMax).start(() -> end(client));
+      var limit = Workers.SYSTEM.named("connection timeout").firstAfter(timeout).start(() -> closeClient(client));
       try {
         service.serve(client);
       } finally {
@@ -51,11 +51,11 @@ public final class Acceptor {
     };
   }
 
-  private static Next end(Socket client) {
+  private static Next closeClient(Socket client) {
     try {
       client.close();
-    } catch (IOException gone) {
-      LOG.debug("Client connection closed: {}", gone.getMessage());
+    } catch (IOException closed) {
+      LOG.debug("Client connection closed: {}", closed.getMessage());
     }
     return Next.done();
   }
@@ -100,8 +100,8 @@ public final class Acceptor {
   private void serve(Socket client) {
     try (client) {
       service.serve(client);
-    } catch (IOException gone) {
-      LOG.debug("Client connection closed: {}", gone.getMessage());
+    } catch (IOException closed) {
+      LOG.debug("Client connection closed: {}", closed.getMessage());
     } finally {
       permits.release();
     }

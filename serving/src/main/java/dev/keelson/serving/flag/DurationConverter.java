@@ -16,13 +16,13 @@ public class DurationConverter implements ITypeConverter<Duration> {
 
   /** Accepts Go's syntax ({@code 1m30s}), seconds ({@code 90}) and days ({@code 7d}). */
   public DurationConverter() {
-    this.parser = GoDuration::findLenient;
+    this.parser = GoDuration::tryParseLenient;
     this.remedy = "give a duration such as 500ms, 2s or 1m30s";
   }
 
   /** Accepts only Go's syntax, as the flags of etcd and Kubernetes do. */
   public DurationConverter(Predicate<Duration> allowed, String remedy) {
-    this.parser = text -> GoDuration.find(text).filter(duration -> !duration.isNegative()).filter(allowed);
+    this.parser = text -> GoDuration.tryParse(text).filter(duration -> !duration.isNegative()).filter(allowed);
     this.remedy = remedy;
   }
 

@@ -50,7 +50,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
   private final CallTasks callTasks;
   private final Requests<Q> requests;
   private final Responses<R> responses;
-  private final Application<Q> application;
+  private final ListenerInvoker<Q> invoker;
 
   private Stage stage = Stage.OPEN;
 
@@ -67,7 +67,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
     this.authority = String.valueOf(headers.authority());
     this.startedNanos = stream.nanos();
     this.context = CallContext.of(headers.get(Headers.TIMEOUT), stream.loop());
-    this.application = new Application<>(context, method.getFullMethodName(), this::abort);
+    this.invoker = new ListenerInvoker<>(context, method.getFullMethodName(), this::abort);
     this.callTasks = new CallTasks(stream.loop());
     this.requests = new Requests<>(stream, method, settings, gzip, new RequestListener());
     this.responses = new Responses<>(stream, method, settings, new WriterListener());
@@ -75,31 +75,31 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
 
   void start(ServerCallHandler<Q, R> handler, Http2Headers headers, Metadata metadata) {
     settings.metrics().callStarted(method);
-    guarded(() -> requests.open(headers));
+    runOrAbort(() -> requests.open(headers));
     if (context.getDeadline() != null) {
       context.addListener(this::contextEnded, Runnable::run);
     }
     if (stage == Stage.OPEN) {
-      application.start(() -> handler.startCall(this, metadata));
+      invoker.start(() -> handler.startCall(this, metadata));
     }
   }
 
   // ---- from the client, on the loop
 
   @Override
-  public void received(ByteBuf piece, boolean last) {
-    guarded(() -> requests.received(piece, last));
+  public void received(ByteBuf chunk, boolean last) {
+    runOrAbort(() -> requests.received(chunk, last));
   }
 
   @Override
-  public void failIfStalled(long beforeNanos, boolean scarce) {
-    guarded(() -> requests.failIfStalled(beforeNanos, scarce));
+  public void failIfStalled(long beforeNanos, boolean lowMemory) {
+    runOrAbort(() -> requests.failIfStalled(beforeNanos, lowMemory));
   }
 
   @Override
   public void closed() {
     if (stage == Stage.OPEN || stage == Stage.ENDING) {
-      cancelled(Status.CANCELLED);
+      cancel(Status.CANCELLED);
     }
   }
 
@@ -111,7 +111,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
   }
 
   /** Runs a step, and aborts the call if the step throws a status. */
-  private void guarded(Runnable step) {
+  private void runOrAbort(Runnable step) {
     try {
       step.run();
     } catch (StatusRuntimeException unacceptable) {
@@ -121,7 +121,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
 
   private void contextEnded(Context ended) {
     if (ended.cancellationCause() instanceof TimeoutException) {
-      abort(Timeout.PASSED);
+      abort(Timeout.EXCEEDED);
     }
   }
 
@@ -129,9 +129,9 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
 
   @Override
   public void request(int messages) {
-    Runnable step = () -> guarded(() -> requests.want(messages));
+    Runnable step = () -> runOrAbort(() -> requests.addDemand(messages));
     if (method.getType().serverSendsOneMessage()) {
-      callTasks.run(() -> stream.budget().whenAnswersAreRead(step));
+      callTasks.run(() -> stream.budget().whenResponsesAreRead(step));
     } else {
       callTasks.run(step);
     }
@@ -140,7 +140,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
   @Override
   public void sendHeaders(Metadata headers) {
     if (method.getType().serverSendsOneMessage()) {
-      responses.keep(headers);
+      responses.holdUnary(headers);
     } else {
       callTasks.run(() -> whileOpen(() -> responses.writeHeaders(headers)));
     }
@@ -150,7 +150,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
   public void sendMessage(R message) {
     var encoded = responses.encode(message);
     if (method.getType().serverSendsOneMessage()) {
-      responses.keep(encoded);
+      responses.holdUnary(encoded);
     } else {
       callTasks.run(() -> write(encoded));
     }
@@ -190,13 +190,13 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
 
   private void whileOpen(Runnable step) {
     if (stage == Stage.OPEN) {
-      guarded(step);
+      runOrAbort(step);
     }
   }
 
   private void write(WireMessage message) {
     if (stage == Stage.OPEN) {
-      guarded(() -> responses.writeStreamed(message));
+      runOrAbort(() -> responses.writeStreamed(message));
     } else {
       responses.discard(message);
     }
@@ -221,22 +221,22 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
         stream.reset(Http2Error.NO_ERROR); // RFC 9113, section 8.1: the rest of the request is not needed
       }
       if (stage == Stage.TRAILED && written.isSuccess()) {
-        completed(status);
+        complete(status);
       } else if (stage == Stage.TRAILED) {
-        cancelled(Status.CANCELLED);
+        cancel(Status.CANCELLED);
       }
     });
   }
 
   /** Cancels the call from the transport's side, and sends the status if the stream is between messages. */
-  private void abort(Status why) {
+  private void abort(Status cause) {
     if (stage == Stage.TRAILED || stage == Stage.OVER) {
       return;
     }
-    boolean whole = !responses.midMessage();
-    cancelled(why);
+    boolean whole = !responses.isMidMessage();
+    cancel(cause);
     if (whole) {
-      writeTrailers(why, new Metadata());
+      writeTrailers(cause, new Metadata());
     } else {
       stream.reset(Http2Error.CANCEL);
     }
@@ -244,38 +244,38 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
 
   // ---- the outcome
 
-  private void completed(Status status) {
+  private void complete(Status status) {
     stage = Stage.OVER;
     settings.metrics().callEnded(method, status, stream.nanos() - startedNanos);
     context.cancel(null);
-    responses.over();
-    application.notifyListener(Listener::onComplete);
+    responses.releaseBudget();
+    invoker.notifyListener(Listener::onComplete);
   }
 
-  private void cancelled(Status why) {
+  private void cancel(Status cause) {
     stage = Stage.OVER;
     responses.stop();
     requests.stop();
-    settings.metrics().callEnded(method, why, stream.nanos() - startedNanos);
+    settings.metrics().callEnded(method, cause, stream.nanos() - startedNanos);
     context.cancel(null);
-    responses.over();
-    application.notifyListener(Listener::onCancel);
+    responses.releaseBudget();
+    invoker.notifyListener(Listener::onCancel);
   }
 
   private final class RequestListener implements Requests.Listener<Q> {
     @Override
     public void request(Q request) {
-      application.notifyListener(to -> to.onMessage(request));
+      invoker.notifyListener(to -> to.onMessage(request));
     }
 
     @Override
     public void halfClosed() {
-      application.notifyListener(Listener::onHalfClose);
+      invoker.notifyListener(Listener::onHalfClose);
     }
 
     @Override
     public void admitted() {
-      callTasks.runUnordered(() -> guarded(requests::resume));
+      callTasks.runUnordered(() -> runOrAbort(requests::resume));
     }
   }
 
@@ -283,18 +283,18 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
     @Override
     public void sent(long bytes) {
       if (responses.sent(bytes) && stage == Stage.OPEN) {
-        application.notifyListener(Listener::onReady);
+        invoker.notifyListener(Listener::onReady);
       }
     }
 
     @Override
-    public void lost() {
+    public void writeFailed() {
       closed();
     }
 
     @Override
-    public void failed(Throwable why) {
-      LOG.error("Failed to write the response of gRPC call {}", method.getFullMethodName(), why);
+    public void failed(Throwable cause) {
+      LOG.error("Failed to write the response of gRPC call {}", method.getFullMethodName(), cause);
       abort(Status.INTERNAL.withDescription("the server failed to write the response"));
     }
   }

@@ -78,8 +78,8 @@ public final class GrpcRouter implements StreamRouter {
     }
   }
 
-  private static void refuse(Stream stream, Status why, Metadata metadata, boolean last) {
-    stream.writeHeaders(Headers.trailersOnly(why, metadata), true).addListener(_ -> {
+  private static void refuse(Stream stream, Status status, Metadata metadata, boolean last) {
+    stream.writeHeaders(Headers.trailersOnly(status, metadata), true).addListener(_ -> {
       if (!last) {
         stream.reset(Http2Error.NO_ERROR);
       }

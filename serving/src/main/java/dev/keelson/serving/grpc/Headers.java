@@ -74,7 +74,7 @@ final class Headers {
   private static Http2Headers addStatus(Status status, Http2Headers headers) {
     headers.set(STATUS, Integer.toString(status.getCode().value()));
     String description = status.getDescription();
-    return description == null ? headers : headers.set(MESSAGE, PercentText.encode(description));
+    return description == null ? headers : headers.set(MESSAGE, GrpcMessageEncoding.encode(description));
   }
 
   private static Http2Headers addAll(Metadata metadata, Http2Headers headers) {

@@ -36,8 +36,8 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
 
   /** Receives the responses and the status, one at a time, on the service's threads. Must not block. */
   public interface Caller {
-    /** Receives a response. Close it if it is {@link WireMessage.Chunked}, and call {@link #taken} to get more. */
-    void answer(InProcessCall<?, ?> from, WireMessage answer);
+    /** Receives a response. Close it if it is {@link WireMessage.Chunked}, and call {@link #markRead} to get more. */
+    void onResponse(InProcessCall<?, ?> from, WireMessage response);
 
     void ended(Status status);
   }
@@ -48,17 +48,17 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
   private final LongSupplier nanos;
   private final Caller caller;
   private final long startedNanos;
-  private final SynchronizationContext events = new SynchronizationContext((_, broken) -> fail(broken));
+  private final SynchronizationContext events = new SynchronizationContext((_, failure) -> fail(failure));
   private final Queue<Q> requests = new ArrayDeque<>();
   private final AtomicLong unreadBytes = new AtomicLong();
-  private final AtomicBoolean over = new AtomicBoolean();
+  private final AtomicBoolean finished = new AtomicBoolean();
 
   /** Completes with true when the call ends, or with false at its deadline. */
   private final CompletableFuture<Boolean> inTime = new CompletableFuture<>();
 
   private @Nullable Listener<Q> listener;
-  private @Nullable Runnable whenTaken;
-  private int wanted;
+  private @Nullable Runnable whenConsumed;
+  private int demand;
   private boolean halfClosed;
   private boolean halfCloseDelivered;
 
@@ -90,9 +90,9 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
   }
 
   /** Runs a task when the service has consumed all requests so far. Callers use it for flow control. */
-  public void whenTaken(Runnable task) {
+  public void whenConsumed(Runnable task) {
     events.execute(() -> {
-      whenTaken = task;
+      whenConsumed = task;
       deliver();
     });
   }
@@ -117,23 +117,23 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
   }
 
   /** Ends the call with DEADLINE_EXCEEDED unless it ends before. Call it at most once, before sending. */
-  public void limit(long nanosMax) {
-    var _ = inTime.completeOnTimeout(false, nanosMax, TimeUnit.NANOSECONDS).thenAccept(kept -> {
-      if (!kept && end(Timeout.PASSED)) {
+  public void setTimeout(long timeoutNanos) {
+    var _ = inTime.completeOnTimeout(false, timeoutNanos, TimeUnit.NANOSECONDS).thenAccept(kept -> {
+      if (!kept && end(Timeout.EXCEEDED)) {
         notifyListener(Listener::onCancel);
-        caller.ended(Timeout.PASSED);
+        caller.ended(Timeout.EXCEEDED);
       }
     });
   }
 
   /** Runs a task when the call has ended, on either side. */
-  public void whenOver(Runnable task) {
+  public void whenEnded(Runnable task) {
     var _ = inTime.thenRun(task);
   }
 
   /** Ends the call, and returns false if it had already ended. */
   private boolean end(Status status) {
-    if (!over.compareAndSet(false, true)) {
+    if (!finished.compareAndSet(false, true)) {
       return false;
     }
     metrics.callEnded(method, status, nanos.getAsLong() - startedNanos);
@@ -142,7 +142,7 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
   }
 
   /** Reports that the client has read this many response bytes, which may make the call ready again. */
-  public void taken(long bytes) {
+  public void markRead(long bytes) {
     long before = unreadBytes.getAndAdd(-bytes);
     if (before >= UNREAD_BYTES_MAX && before - bytes < UNREAD_BYTES_MAX) {
       notifyListener(Listener::onReady);
@@ -151,16 +151,16 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
 
   private void deliver() {
     var to = listener;
-    while (to != null && wanted > 0 && !requests.isEmpty() && !over.get()) {
-      wanted--;
+    while (to != null && demand > 0 && !requests.isEmpty() && !finished.get()) {
+      demand--;
       to.onMessage(requests.remove());
     }
-    var next = whenTaken;
+    var next = whenConsumed;
     if (next != null && requests.isEmpty()) {
-      whenTaken = null;
+      whenConsumed = null;
       next.run();
     }
-    if (to != null && halfClosed && !halfCloseDelivered && requests.isEmpty() && !over.get()) {
+    if (to != null && halfClosed && !halfCloseDelivered && requests.isEmpty() && !finished.get()) {
       halfCloseDelivered = true;
       to.onHalfClose();
     }
@@ -175,12 +175,12 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
     });
   }
 
-  private void fail(Throwable broken) {
-    if (broken instanceof StatusRuntimeException refusal) {
+  private void fail(Throwable failure) {
+    if (failure instanceof StatusRuntimeException refusal) {
       close(refusal.getStatus(), new Metadata());
       return;
     }
-    LOG.error("gRPC call {} failed", method.getFullMethodName(), broken);
+    LOG.error("gRPC call {} failed", method.getFullMethodName(), failure);
     close(Status.UNKNOWN.withDescription("the server failed to handle the call"), new Metadata());
   }
 
@@ -189,7 +189,7 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
   @Override
   public void request(int messages) {
     events.execute(() -> {
-      wanted += messages;
+      demand += messages;
       deliver();
     });
   }
@@ -200,16 +200,16 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
 
   @Override
   public void sendMessage(R message) {
-    var answer = EncodedMessage.of(message, method);
-    if (over.get()) {
-      if (answer instanceof WireMessage.Chunked chunks) {
+    var response = EncodedMessage.of(message, method);
+    if (finished.get()) {
+      if (response instanceof WireMessage.Chunked chunks) {
         chunks.close();
       }
       return;
     }
-    metrics.messageSent(method, answer.wireSize());
-    unreadBytes.addAndGet(answer.wireSize());
-    caller.answer(this, answer);
+    metrics.messageSent(method, response.wireSize());
+    unreadBytes.addAndGet(response.wireSize());
+    caller.onResponse(this, response);
   }
 
   @Override
@@ -222,12 +222,12 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
 
   @Override
   public boolean isReady() {
-    return !over.get() && unreadBytes.get() < UNREAD_BYTES_MAX;
+    return !finished.get() && unreadBytes.get() < UNREAD_BYTES_MAX;
   }
 
   @Override
   public boolean isCancelled() {
-    return over.get();
+    return finished.get();
   }
 
   @Override

@@ -32,7 +32,7 @@ public final class InProcessCalls {
   }
 
   /** Creates an instance without metrics, for services whose own clients' calls are already counted. */
-  public static InProcessCalls uncounted(List<ServerServiceDefinition> services) {
+  public static InProcessCalls withoutMetrics(List<ServerServiceDefinition> services) {
     return new InProcessCalls(services, CallMetrics.NONE, () -> 0);
   }
 
@@ -60,30 +60,30 @@ public final class InProcessCalls {
   }
 
   /** Makes a unary call. The future fails with the call's error status. */
-  public <Q, A> CompletableFuture<A> ask(
+  public <Q, A> CompletableFuture<A> callUnary(
       MethodDescriptor<Q, A> method, Q request, Metadata headers, Attributes attributes) {
-    var answer = new CompletableFuture<A>();
+    var result = new CompletableFuture<A>();
     var call = start(method, headers, attributes, new InProcessCall.Caller() {
-      private @Nullable A given;
+      private @Nullable A response;
 
       @Override
-      public void answer(InProcessCall<?, ?> from, WireMessage message) {
-        given = method.parseResponse(new ByteArrayInputStream(bytes(message)));
+      public void onResponse(InProcessCall<?, ?> from, WireMessage message) {
+        response = method.parseResponse(new ByteArrayInputStream(bytes(message)));
       }
 
       @Override
       public void ended(Status status) {
-        var last = given;
+        var last = response;
         if (status.isOk() && last != null) {
-          answer.complete(last);
+          result.complete(last);
         } else {
-          answer.completeExceptionally(status.asRuntimeException());
+          result.completeExceptionally(status.asRuntimeException());
         }
       }
     });
     call.sendObject(request);
     call.halfClose();
-    return answer;
+    return result;
   }
 
   /** Reads a whole message and closes it. May block on disk if it is {@link WireMessage.Chunked}. */

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts the bytes of a call that wait to be sent. Any thread may add and query, the event loop subtracts. */
 final class Outbox {
-  private static final long SHUT = Long.MIN_VALUE / 2;
+  private static final long CLOSED = Long.MIN_VALUE / 2;
 
   private final AtomicLong waiting = new AtomicLong();
   private final long bytesMax;
@@ -18,7 +18,7 @@ final class Outbox {
 
   void add(long bytes) {
     if (waiting.getAndAdd(bytes) >= 0) {
-      budget.outbox(bytes);
+      budget.addUnsent(bytes);
     }
   }
 
@@ -28,7 +28,7 @@ final class Outbox {
     if (before < 0) {
       return false; // close() has already returned its bytes to the budget
     }
-    budget.outbox(-bytes);
+    budget.addUnsent(-bytes);
     boolean crossed = before >= bytesMax && before - bytes < bytesMax;
     return crossed || ConnectionBudget.regainsShare(before, bytes);
   }
@@ -39,11 +39,11 @@ final class Outbox {
   }
 
   /** Marks the client as disconnected, so that later bytes are not counted. Call it once. */
-  void shut() {
-    budget.outbox(-waiting.getAndAdd(SHUT));
+  void close() {
+    budget.addUnsent(-waiting.getAndAdd(CLOSED));
   }
 
-  boolean isShut() {
+  boolean isClosed() {
     return waiting.get() < 0;
   }
 }

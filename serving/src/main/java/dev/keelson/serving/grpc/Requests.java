@@ -40,7 +40,7 @@ final class Requests<Q> {
     this.metrics = settings.metrics();
     this.parser = new RequestParser<>(method, settings.messageBytesMax());
     var reservation = new MessageReservation(stream, method.getType() == MethodType.UNARY, listener::admitted);
-    this.reader = new MessageReader(stream, reservation, settings.messageBytesMax(), this::message);
+    this.reader = new MessageReader(stream, reservation, settings.messageBytesMax(), this::parseMessage);
     this.gzip = gzip;
     this.listener = listener;
   }
@@ -51,18 +51,18 @@ final class Requests<Q> {
   }
 
   /** Fails the call if it has waited too long for the rest of a message, or for a required first message. */
-  void failIfStalled(long beforeNanos, boolean scarce) {
-    reader.failIfStalled(beforeNanos, scarce || method.getType().clientSendsOneMessage(), scarce);
+  void failIfStalled(long beforeNanos, boolean lowMemory) {
+    reader.failIfStalled(beforeNanos, lowMemory || method.getType().clientSendsOneMessage(), lowMemory);
   }
 
-  void received(ByteBuf piece, boolean last) {
+  void received(ByteBuf chunk, boolean last) {
     ended |= last;
-    reader.received(piece);
+    reader.received(chunk);
     notifyEnd();
   }
 
-  void want(int more) {
-    reader.want(more);
+  void addDemand(int more) {
+    reader.addDemand(more);
     notifyEnd();
   }
 
@@ -83,7 +83,7 @@ final class Requests<Q> {
     reader.stop();
   }
 
-  private void message(ByteBuf bytes, boolean compressed) {
+  private void parseMessage(ByteBuf bytes, boolean compressed) {
     metrics.messageReceived(method, bytes.readableBytes());
     if (compressed && !gzip) {
       throw Status.INTERNAL
@@ -97,7 +97,7 @@ final class Requests<Q> {
     if (!ended || endDelivered || stopped) {
       return;
     }
-    if (!reader.holds()) {
+    if (!reader.hasUndelivered()) {
       endDelivered = true;
       listener.halfClosed();
     } else if (reader.awaitsData()) {

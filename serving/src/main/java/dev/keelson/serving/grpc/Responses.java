@@ -41,7 +41,7 @@ final class Responses<R> {
 
   /** Whether responses are discarded. Thread-safe. */
   boolean isStopped() {
-    return outbox.isShut();
+    return outbox.isClosed();
   }
 
   /** Subtracts sent bytes, and returns whether the call has just become writable. */
@@ -57,11 +57,11 @@ final class Responses<R> {
   }
 
   /** Keeps the headers of a unary response, so that the whole response needs one task on the loop. */
-  void keep(Metadata headers) {
+  void holdUnary(Metadata headers) {
     replyHeaders = headers;
   }
 
-  void keep(WireMessage message) {
+  void holdUnary(WireMessage message) {
     reply = message;
   }
 
@@ -95,7 +95,7 @@ final class Responses<R> {
     if (kept != null && status.isOk()) {
       reply = null;
       countedBytes = heldBytes(kept);
-      stream.budget().answered(countedBytes);
+      stream.budget().addUnreadResponse(countedBytes);
       writeHeaders(replyHeaders);
       write(kept);
     } else {
@@ -127,19 +127,19 @@ final class Responses<R> {
   }
 
   /** Whether a message has been written in part: the stream can only be reset now. */
-  boolean midMessage() {
-    return writer.midMessage();
+  boolean isMidMessage() {
+    return writer.isMidMessage();
   }
 
   /** Discards all unsent and further messages. */
   void stop() {
-    outbox.shut();
+    outbox.close();
     writer.stop();
   }
 
   /** Returns the bytes of the unary response to the connection's budget. */
-  void over() {
-    stream.budget().answerRead(countedBytes);
+  void releaseBudget() {
+    stream.budget().removeUnreadResponse(countedBytes);
   }
 
   private static long heldBytes(WireMessage message) {

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 /** Parses the value of {@code grpc-timeout}: up to eight digits and a unit. */
 public final class Timeout {
   /** The status after a timeout, with the text of Go's contexts. */
-  static final Status PASSED = Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded");
+  static final Status EXCEEDED = Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded");
 
   private static final int DIGITS_MAX = 8;
 

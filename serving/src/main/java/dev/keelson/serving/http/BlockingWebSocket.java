@@ -56,11 +56,11 @@ public final class BlockingWebSocket implements AutoCloseable {
   public Optional<byte[]> next() throws IOException {
     var message = new ByteArrayOutputStream();
     while (true) {
-      var frame = frame();
+      var frame = readFrameHead();
       if (frame.kind == CLOSE) {
         return Optional.empty();
       }
-      var content = content(frame, MESSAGE_BYTES_MAX - message.size());
+      var content = readPayload(frame, MESSAGE_BYTES_MAX - message.size());
       if (frame.kind == PING) {
         send(PONG, content, 0, content.length);
       } else if (frame.kind < CLOSE) {
@@ -74,9 +74,9 @@ public final class BlockingWebSocket implements AutoCloseable {
 
   /** Ignores messages, of whatever size, until the client sends a close frame, which is answered. */
   public void awaitClose() throws IOException {
-    for (var frame = frame(); frame.kind != CLOSE; frame = frame()) {
+    for (var frame = readFrameHead(); frame.kind != CLOSE; frame = readFrameHead()) {
       if (frame.kind == PING && frame.length <= SHORT_MAX) {
-        var content = content(frame, SHORT_MAX);
+        var content = readPayload(frame, SHORT_MAX);
         send(PONG, content, 0, content.length);
       } else {
         input.skipNBytes(frame.length);
@@ -88,7 +88,7 @@ public final class BlockingWebSocket implements AutoCloseable {
   /** The head of a frame; {@code mask} is 0 for content that is not masked. */
   private record Frame(int kind, boolean last, long length, int mask) {}
 
-  private Frame frame() throws IOException {
+  private Frame readFrameHead() throws IOException {
     int first = input.readUnsignedByte();
     int second = input.readUnsignedByte();
     long length = switch (second & ~MASKED) {
@@ -103,7 +103,7 @@ public final class BlockingWebSocket implements AutoCloseable {
     return new Frame(first & 0xf, (first & LAST_FRAME) != 0, length, mask);
   }
 
-  private byte[] content(Frame frame, int bytesMax) throws IOException {
+  private byte[] readPayload(Frame frame, int bytesMax) throws IOException {
     if (frame.length > bytesMax) {
       throw new IOException("WebSocket message is larger than " + MESSAGE_BYTES_MAX + " bytes");
     }
@@ -158,7 +158,7 @@ public final class BlockingWebSocket implements AutoCloseable {
   public void close(int code) {
     try (tunnel) {
       send(CLOSE, new byte[] {(byte) (code >> Byte.SIZE), (byte) code}, 0, Short.BYTES);
-    } catch (IOException gone) {
+    } catch (IOException closed) {
       // The client has closed it already.
     }
   }

@@ -20,11 +20,11 @@ import javax.net.ssl.SSLSession;
  */
 public record ClientIdentity(
     InetSocketAddress address, boolean secure, List<X509Certificate> certificates, Optional<AcceptedSocket> socket) {
-  private static final InetSocketAddress HERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+  private static final InetSocketAddress LOOPBACK = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
   /** Call this after the first bytes of a request have arrived, when the TLS handshake is complete. */
   public static ClientIdentity of(Channel channel) {
-    var address = channel.remoteAddress() instanceof InetSocketAddress tcp ? tcp : HERE;
+    var address = channel.remoteAddress() instanceof InetSocketAddress tcp ? tcp : LOOPBACK;
     var tls = channel.pipeline().get(SslHandler.class);
     return tls == null
         ? new ClientIdentity(address, false, List.of(), AcceptedSocket.of(channel))

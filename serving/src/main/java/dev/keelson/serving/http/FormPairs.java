@@ -48,10 +48,10 @@ public record FormPairs(List<Pair> pairs, Optional<String> fault) {
       }
       int equals = pair.indexOf('=');
       try {
-        String name = Percent.decode(equals < 0 ? pair : pair.substring(0, equals), true);
-        String value = Percent.decode(equals < 0 ? "" : pair.substring(equals + 1), true);
+        String name = PercentEncoding.decode(equals < 0 ? pair : pair.substring(0, equals), true);
+        String value = PercentEncoding.decode(equals < 0 ? "" : pair.substring(equals + 1), true);
         pairs.add(new Pair(name, value));
-      } catch (Percent.BadEscape bad) {
+      } catch (PercentEncoding.BadEscape bad) {
         fault = fault == null ? String.valueOf(bad.getMessage()) : fault;
       }
     }

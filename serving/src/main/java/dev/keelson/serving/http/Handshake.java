@@ -20,22 +20,22 @@ public final class Handshake {
         && VERSION.equals(headers.first("sec-websocket-version"));
   }
 
-  /** Returns the 101 response, with {@code more} headers. */
-  static Answer answer(RequestHeaders headers, List<Header> more) {
-    return new Answer(101, headers(String.valueOf(headers.first(KEY)), more), new byte[0]);
+  /** Returns the 101 response, with {@code extraHeaders} headers. */
+  static BufferedResponse response(RequestHeaders headers, List<Header> extraHeaders) {
+    return new BufferedResponse(101, headers(String.valueOf(headers.first(KEY)), extraHeaders), new byte[0]);
   }
 
-  /** The headers that accept the request with this key, then {@code more}. */
-  static List<Header> headers(String key, List<Header> more) {
+  /** The headers that accept the request with this key, then {@code extraHeaders}. */
+  static List<Header> headers(String key, List<Header> extraHeaders) {
     var all = new ArrayList<Header>();
     all.add(new Header("Upgrade", "websocket"));
     all.add(new Header("Connection", "Upgrade"));
-    all.add(new Header("Sec-WebSocket-Accept", acceptance(key)));
-    all.addAll(more);
+    all.add(new Header("Sec-WebSocket-Accept", acceptValue(key)));
+    all.addAll(extraHeaders);
     return all;
   }
 
-  private static String acceptance(String key) {
+  private static String acceptValue(String key) {
     try {
       var sum = MessageDigest.getInstance("SHA-1").digest((key + SUFFIX).getBytes(StandardCharsets.US_ASCII));
       return Base64.getEncoder().encodeToString(sum);

@@ -1,6 +1,6 @@
 package dev.keelson.serving.http;
 
-import dev.keelson.serving.http.h1.syntax.AnswerHead;
+import dev.keelson.serving.http.h1.syntax.ResponseHeadEncoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +18,11 @@ public final class Header {
   public Header(String name, String value) {
     this.name = name;
     this.value = value;
-    this.line = AnswerHead.line(name, value);
+    this.line = ResponseHeadEncoder.line(name, value);
   }
 
-  public static boolean isName(String text) {
-    return AnswerHead.isName(text);
+  public static boolean isValidName(String text) {
+    return ResponseHeadEncoder.isName(text);
   }
 
   public String name() {
@@ -39,7 +39,7 @@ public final class Header {
   }
 
   /** Converts a map to headers, in its iteration order. */
-  public static List<Header> all(Map<String, String> headers) {
+  public static List<Header> fromMap(Map<String, String> headers) {
     var all = new ArrayList<Header>(headers.size());
     headers.forEach((name, value) -> all.add(new Header(name, value)));
     return all;

@@ -27,11 +27,11 @@ public final class HostAddress {
     if (!bound.isAnyLocalAddress() && !bound.isLoopbackAddress()) {
       return bindAddress;
     }
-    return towards(REMOTE_IPV4).orElseGet(InetAddress::getLoopbackAddress).getHostAddress();
+    return sourceAddressFor(REMOTE_IPV4).orElseGet(InetAddress::getLoopbackAddress).getHostAddress();
   }
 
   /** The source address of packets to a destination; empty without a route. */
-  public static Optional<InetAddress> towards(InetAddress destination) {
+  public static Optional<InetAddress> sourceAddressFor(InetAddress destination) {
     try (var socket = new DatagramSocket()) {
       socket.connect(new InetSocketAddress(destination, DISCARD_PORT));
       return Optional.of(socket.getLocalAddress()).filter(own -> !own.isAnyLocalAddress());

@@ -59,16 +59,16 @@ public interface HttpCall {
   void respond(int status, String contentType, byte[] body, List<Header> headers);
 
   /** Like {@link #respond}, but without a Content-Length, so an HTTP/1.1 client gets a chunked body. */
-  default void respondUncounted(int status, String contentType, byte[] body, List<Header> headers) {
+  default void respondChunked(int status, String contentType, byte[] body, List<Header> headers) {
     var stream = beginFinite(status, contentType, headers);
     stream.write(body, stream::end);
   }
 
   /** Begins a response that may never end, and sends its head at once. A server that shuts down aborts it. */
-  AnswerStream begin(int status, String contentType, List<Header> headers);
+  ResponseStream begin(int status, String contentType, List<Header> headers);
 
   /** Like {@link #begin}, for a body that ends by itself, such as a list. A server that shuts down waits for it. */
-  default AnswerStream beginFinite(int status, String contentType, List<Header> headers) {
+  default ResponseStream beginFinite(int status, String contentType, List<Header> headers) {
     return begin(status, contentType, headers);
   }
 
@@ -106,6 +106,6 @@ public interface HttpCall {
   }
 
   default void respond(int status, String contentType, byte[] body, Map<String, String> headers) {
-    respond(status, contentType, body, Header.all(headers));
+    respond(status, contentType, body, Header.fromMap(headers));
   }
 }

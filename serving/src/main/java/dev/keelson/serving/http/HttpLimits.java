@@ -16,16 +16,16 @@ public final class HttpLimits {
   /** Larger bodies are flushed at once, not together with the other responses of a read. */
   public static final int UNFLUSHED_BYTES_MAX = 4 << 10;
   /** A large response is written in chunks of this size, so that the progress of a slow client is visible. */
-  public static final int PIECE_BYTES = 64 << 10;
+  public static final int WRITE_CHUNK_BYTES = 64 << 10;
   /** Bodies up to this size are always read; for larger ones, access is checked first. */
   public static final int UNCHECKED_BODY_BYTES_MAX = 64 << 10;
 
   /** How long a connection stays open after a rejection, so that a client on a slow link can read the response. */
-  public static final Duration LINGERING_MAX = Duration.ofSeconds(5);
+  public static final Duration LINGER_TIMEOUT = Duration.ofSeconds(5);
   /** More than any accepted body, so that a client that sends slightly too much gets the error. */
   public static final int LINGERING_BYTES_MAX = 16 << 20;
   /** How long the client of a closed tunnel has to read the megabytes that the kernels still hold for it. */
-  public static final Duration TUNNEL_LINGERING_MAX = Duration.ofHours(1);
+  public static final Duration TUNNEL_LINGER_TIMEOUT = Duration.ofHours(1);
 
   /** The allocator's page size. Each loop fills its own 1 MiB chunks; larger ones would waste memory. */
   public static final int ARENA_PAGE_BYTES = 8 << 10;

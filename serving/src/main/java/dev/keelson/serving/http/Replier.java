@@ -2,10 +2,10 @@ package dev.keelson.serving.http;
 
 /** Sends the response of a request. Exactly one of the methods that respond must be called, once, on any thread. */
 public interface Replier {
-  void reply(Answer answer);
+  void reply(BufferedResponse response);
 
   /** Sends the head of a streamed response. A shutdown waits for the body if it is {@code finite}. */
-  AnswerStream begin(Answer head, boolean finite);
+  ResponseStream begin(BufferedResponse head, boolean finite);
 
   /** Runs {@code disconnected} if the client disconnects first. Call it before the response, on any thread. */
   void onDisconnect(Runnable disconnected);
@@ -17,8 +17,8 @@ public interface Replier {
   boolean canUpgrade();
 
   /** Sends 101 Switching Protocols, and turns the connection into a tunnel. */
-  Tunnel upgrade(Answer head);
+  Tunnel upgrade(BufferedResponse head);
 
   /** Sends 101 Switching Protocols, and turns the connection into a WebSocket. */
-  WebSocket openWebSocket(Answer head);
+  WebSocket openWebSocket(BufferedResponse head);
 }

@@ -22,7 +22,7 @@ public final class Request implements HttpCall {
   private final byte[] body;
   private final ClientIdentity clientIdentity;
   private final Replier reply;
-  private final AtomicBoolean answered = new AtomicBoolean();
+  private final AtomicBoolean responded = new AtomicBoolean();
 
   public Request(
       String method,
@@ -111,26 +111,26 @@ public final class Request implements HttpCall {
 
   @Override
   public void respond(int status, String contentType, byte[] body, List<Header> headers) {
-    claim();
-    reply.reply(new Answer(status, all(contentType, headers), body));
+    markResponded();
+    reply.reply(new BufferedResponse(status, withContentType(contentType, headers), body));
   }
 
   @Override
-  public void respondUncounted(int status, String contentType, byte[] body, List<Header> headers) {
-    claim();
-    reply.reply(Answer.uncounted(status, all(contentType, headers), body));
+  public void respondChunked(int status, String contentType, byte[] body, List<Header> headers) {
+    markResponded();
+    reply.reply(BufferedResponse.withoutContentLength(status, withContentType(contentType, headers), body));
   }
 
   @Override
-  public AnswerStream begin(int status, String contentType, List<Header> headers) {
-    claim();
-    return reply.begin(new Answer(status, all(contentType, headers), new byte[0]), false);
+  public ResponseStream begin(int status, String contentType, List<Header> headers) {
+    markResponded();
+    return reply.begin(new BufferedResponse(status, withContentType(contentType, headers), new byte[0]), false);
   }
 
   @Override
-  public AnswerStream beginFinite(int status, String contentType, List<Header> headers) {
-    claim();
-    return reply.begin(new Answer(status, all(contentType, headers), new byte[0]), true);
+  public ResponseStream beginFinite(int status, String contentType, List<Header> headers) {
+    markResponded();
+    return reply.begin(new BufferedResponse(status, withContentType(contentType, headers), new byte[0]), true);
   }
 
   @Override
@@ -150,8 +150,8 @@ public final class Request implements HttpCall {
 
   @Override
   public Tunnel upgrade(List<Header> headers) {
-    claim();
-    return reply.upgrade(new Answer(101, headers, new byte[0]));
+    markResponded();
+    return reply.upgrade(new BufferedResponse(101, headers, new byte[0]));
   }
 
   @Override
@@ -161,17 +161,17 @@ public final class Request implements HttpCall {
 
   @Override
   public WebSocket openWebSocket(List<Header> more) {
-    claim();
-    return reply.openWebSocket(Handshake.answer(headers, more));
+    markResponded();
+    return reply.openWebSocket(Handshake.response(headers, more));
   }
 
-  private void claim() {
-    if (!answered.compareAndSet(false, true)) {
+  private void markResponded() {
+    if (!responded.compareAndSet(false, true)) {
       throw new IllegalStateException(method + " " + target.raw() + " already has a response");
     }
   }
 
-  private static List<Header> all(String contentType, List<Header> headers) {
+  private static List<Header> withContentType(String contentType, List<Header> headers) {
     if (contentType.isEmpty()) {
       return headers;
     }
@@ -199,10 +199,10 @@ public final class Request implements HttpCall {
   private void handle(Consumer<HttpCall> handling) {
     try {
       handling.accept(this);
-    } catch (RuntimeException | Error broken) {
-      LOG.error("Failed to handle {} {}", method, target.path(), broken); // a query may have values of keys
-      if (answered.compareAndSet(false, true)) {
-        reply.reply(Answer.refusal(500, "Internal Server Error"));
+    } catch (RuntimeException | Error failure) {
+      LOG.error("Failed to handle {} {}", method, target.path(), failure); // a query may have values of keys
+      if (responded.compareAndSet(false, true)) {
+        reply.reply(BufferedResponse.refusal(500, "Internal Server Error"));
       }
     }
   }

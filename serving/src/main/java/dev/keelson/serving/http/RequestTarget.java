@@ -16,12 +16,12 @@ public record RequestTarget(String raw, String pathOctets, String rawQuery) {
   /** Throws IllegalArgumentException if the text is not a valid request target. */
   public static RequestTarget parse(String text) {
     refuseControls(text);
-    int question = text.indexOf('?');
-    var place = question < 0 ? text : text.substring(0, question);
-    var query = question < 0 ? "" : text.substring(question + 1);
+    int queryStart = text.indexOf('?');
+    var beforeQuery = queryStart < 0 ? text : text.substring(0, queryStart);
+    var query = queryStart < 0 ? "" : text.substring(queryStart + 1);
     try {
-      return new RequestTarget(text, Percent.decode(path(place), false), query);
-    } catch (Percent.BadEscape bad) {
+      return new RequestTarget(text, PercentEncoding.decode(path(beforeQuery), false), query);
+    } catch (PercentEncoding.BadEscape bad) {
       throw new IllegalArgumentException(bad);
     }
   }
@@ -34,26 +34,27 @@ public record RequestTarget(String raw, String pathOctets, String rawQuery) {
     }
   }
 
-  private static String path(String place) {
-    if (place.startsWith("/") || place.equals("*")) {
-      return place;
+  private static String path(String beforeQuery) {
+    if (beforeQuery.startsWith("/") || beforeQuery.equals("*")) {
+      return beforeQuery;
     }
-    int scheme = place.indexOf("://");
+    int scheme = beforeQuery.indexOf("://");
     if (scheme < 0) {
-      throw new IllegalArgumentException("invalid request target: " + place);
+      throw new IllegalArgumentException("invalid request target: " + beforeQuery);
     }
-    int slash = place.indexOf('/', scheme + 3);
-    return slash < 0 ? "/" : place.substring(slash);
+    int slash = beforeQuery.indexOf('/', scheme + 3);
+    return slash < 0 ? "/" : beforeQuery.substring(slash);
   }
 
   public String path() {
-    return Percent.text(pathOctets);
+    return PercentEncoding.text(pathOctets);
   }
 
   Map<String, List<String>> query() {
     var query = new LinkedHashMap<String, List<String>>();
     for (var pair : FormPairs.parse(rawQuery).pairs()) {
-      query.computeIfAbsent(Percent.text(pair.name()), _ -> new ArrayList<>(1)).add(Percent.text(pair.value()));
+      query.computeIfAbsent(PercentEncoding.text(pair.name()), _ -> new ArrayList<>(1))
+          .add(PercentEncoding.text(pair.value()));
     }
     return query;
   }

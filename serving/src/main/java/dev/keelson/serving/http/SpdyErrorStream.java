@@ -32,12 +32,12 @@ public final class SpdyErrorStream implements AutoCloseable {
   }
 
   /** Takes the next bytes of the client. */
-  public void read(byte[] piece, int length) {
+  public void read(byte[] chunk, int length) {
     if (stream != 0 || searched >= SEARCHED_BYTES_MAX) {
       return;
     }
     searched += length;
-    decoder.writeInbound(Unpooled.copiedBuffer(piece, 0, length));
+    decoder.writeInbound(Unpooled.copiedBuffer(chunk, 0, length));
     for (var frame = decoder.readInbound(); frame != null; frame = decoder.readInbound()) {
       if (frame instanceof SpdySynStreamFrame opened && "error".equals(opened.headers().getAsString("streamtype"))) {
         stream = opened.streamId();

@@ -12,5 +12,5 @@ public interface WebSocket {
   void next(Consumer<byte[]> consumer);
 
   /** Returns the stream to the client. Each line becomes a text message; ending the stream closes the connection. */
-  AnswerStream answers();
+  ResponseStream responses();
 }

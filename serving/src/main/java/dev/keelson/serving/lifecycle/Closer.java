@@ -9,20 +9,20 @@ import org.slf4j.LoggerFactory;
 public final class Closer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Closer.class);
 
-  private final Deque<AutoCloseable> parts = new ConcurrentLinkedDeque<>();
+  private final Deque<AutoCloseable> resources = new ConcurrentLinkedDeque<>();
 
-  public <T extends AutoCloseable> T add(T part) {
-    parts.push(part);
-    return part;
+  public <T extends AutoCloseable> T add(T resource) {
+    resources.push(resource);
+    return resource;
   }
 
   @Override
   public void close() {
-    for (AutoCloseable part = parts.poll(); part != null; part = parts.poll()) {
+    for (AutoCloseable resource = resources.poll(); resource != null; resource = resources.poll()) {
       try {
-        part.close();
+        resource.close();
       } catch (Exception failed) {
-        LOG.warn("Failed to close {} during shutdown", part.getClass().getSimpleName(), failed);
+        LOG.warn("Failed to close {} during shutdown", resource.getClass().getSimpleName(), failed);
       }
     }
   }

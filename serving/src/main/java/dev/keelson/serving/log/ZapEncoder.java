@@ -32,7 +32,7 @@ final class ZapEncoder extends EncoderBase<ILoggingEvent> {
    * A method reference has no stack frame, so in {@code list.forEach(LOG::warn)} the list seems to call the logger.
    * Frames of these packages are skipped to find the code that passed the reference.
    */
-  private static final List<String> NEVER_CALLERS = List.of("java.", "jdk.", "sun.", "com.google.common.");
+  private static final List<String> FRAMEWORK_PACKAGES = List.of("java.", "jdk.", "sun.", "com.google.common.");
 
   private final boolean json;
 
@@ -42,8 +42,9 @@ final class ZapEncoder extends EncoderBase<ILoggingEvent> {
 
   @Override
   public void start() {
-    if (getContext() instanceof LoggerContext loggers && !loggers.getFrameworkPackages().containsAll(NEVER_CALLERS)) {
-      loggers.getFrameworkPackages().addAll(NEVER_CALLERS);
+    if (getContext() instanceof LoggerContext loggers && !loggers.getFrameworkPackages()
+        .containsAll(FRAMEWORK_PACKAGES)) {
+      loggers.getFrameworkPackages().addAll(FRAMEWORK_PACKAGES);
     }
     super.start();
   }
@@ -51,13 +52,13 @@ final class ZapEncoder extends EncoderBase<ILoggingEvent> {
   @Override
   public byte[] encode(ILoggingEvent event) {
     try {
-      return (json ? object(event) : columns(event)).getBytes(StandardCharsets.UTF_8);
+      return (json ? formatJson(event) : formatConsole(event)).getBytes(StandardCharsets.UTF_8);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible); // a StringWriter does not fail
     }
   }
 
-  private static String object(ILoggingEvent event) throws IOException {
+  private static String formatJson(ILoggingEvent event) throws IOException {
     var text = new StringWriter();
     try (JsonGenerator out = JSON.createGenerator(text)) {
       out.writeStartObject();
@@ -71,7 +72,7 @@ final class ZapEncoder extends EncoderBase<ILoggingEvent> {
     return text.append('\n').toString();
   }
 
-  private static String columns(ILoggingEvent event) throws IOException {
+  private static String formatConsole(ILoggingEvent event) throws IOException {
     var fields = new StringWriter();
     try (JsonGenerator out = JSON.createGenerator(fields)) {
       out.writeStartObject();
@@ -101,7 +102,7 @@ final class ZapEncoder extends EncoderBase<ILoggingEvent> {
     switch (value) {
       case Integer number -> out.writeNumber(number);
       case Long number -> out.writeNumber(number);
-      case Boolean truth -> out.writeBoolean(truth);
+      case Boolean flag -> out.writeBoolean(flag);
       case Collection<?> items -> {
         out.writeStartArray();
         for (Object item : items) {

@@ -24,7 +24,7 @@ public record Headroom(long minFreePercent, long maxFreePercent, long periodMill
   private static final long FREE_PERCENT_MAX = 99;
 
   /** Returns these settings, relaxed for an old generation of this size. */
-  Headroom at(long oldMib) {
+  Headroom relaxedFor(long oldMib) {
     long excess = Math.max(0, oldMib - SMALL_MIB_MAX);
     long more = Math.min(excess / MIB_PER_PERCENT, Math.clamp(FREE_PERCENT_MAX - maxFreePercent, 0, MORE_PERCENT_MAX));
     return new Headroom(
@@ -50,16 +50,16 @@ public record Headroom(long minFreePercent, long maxFreePercent, long periodMill
   /** The worker "headroom" owns all fields. */
   private static final class Adjuster {
     private final HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-    private final Headroom given = read(vm);
+    private final Headroom initial = read(vm);
     private final MemoryPoolMXBean old;
-    private Headroom current = given;
+    private Headroom current = initial;
 
     Adjuster(MemoryPoolMXBean old) {
       this.old = old;
     }
 
     void adjust() {
-      var next = given.at(old.getUsage().getUsed() >> 20);
+      var next = initial.relaxedFor(old.getUsage().getUsed() >> 20);
       if (!next.equals(current)) {
         next.write(vm, next.maxFreePercent > current.maxFreePercent);
         current = next;

@@ -12,16 +12,16 @@ import javax.management.NotificationEmitter;
  */
 final class HeapGrowth {
   private final MemoryPoolMXBean old;
-  private final long leastBytes;
+  private final long minBytes;
 
-  /** @param leastBytes the size below which the old generation is not worth the pause */
-  HeapGrowth(MemoryPoolMXBean old, long leastBytes) {
+  /** @param minBytes the size below which the old generation is not worth the pause */
+  HeapGrowth(MemoryPoolMXBean old, long minBytes) {
     this.old = old;
-    this.leastBytes = leastBytes;
+    this.minBytes = minBytes;
   }
 
   void limit() {
-    collectFrom(leastBytes);
+    setThreshold(minBytes);
     var emitter = (NotificationEmitter) ManagementFactory.getMemoryMXBean();
     emitter.addNotificationListener((notification, _) -> {
       if (notification.getType().equals(MemoryNotificationInfo.MEMORY_THRESHOLD_EXCEEDED)) {
@@ -33,14 +33,14 @@ final class HeapGrowth {
   void collect() {
     System.gc();
     long kept = old.getUsage().getUsed();
-    collectFrom(Math.max(leastBytes, kept + kept / 2));
+    setThreshold(Math.max(minBytes, kept + kept / 2));
   }
 
   /**
    * At the heap's limit, the collector starts by itself. No threshold is set then, because Java checks thresholds for
    * every lambda that code from C1 allocates.
    */
-  private void collectFrom(long bytes) {
+  private void setThreshold(long bytes) {
     old.setUsageThreshold(bytes < old.getUsage().getMax() ? bytes : 0);
   }
 }

@@ -67,14 +67,14 @@ final class IdlePlan {
       return Step.NONE;
     }
     boolean grown = now.old() - oldAtCollection >= Math.max(GAIN_BYTES_MIN, oldAtCollection / 4);
-    boolean quick = now.old() < COLLECTED_BYTES_MAX && now.live() < LIVE_BYTES_MAX
+    boolean pauseIsShort = now.old() < COLLECTED_BYTES_MAX && now.live() < LIVE_BYTES_MAX
         && now.pressurePercent() <= PRESSURE_PERCENT_MAX;
-    if (quick && (grown || (worked && sinceCollection >= COLLECT_PERIODS))) {
+    if (pauseIsShort && (grown || (worked && sinceCollection >= COLLECT_PERIODS))) {
       return Step.COLLECT;
     }
     boolean touched = allocated - allocatedAtRelease >= Math.max(GAIN_BYTES_MIN, now.eden() / 8);
-    boolean lasts = inPeriod * RELEASE_PERIODS < now.eden();
-    return touched && lasts && sinceRelease >= RELEASE_PERIODS ? Step.RELEASE : Step.NONE;
+    boolean edenRefillsSlowly = inPeriod * RELEASE_PERIODS < now.eden();
+    return touched && edenRefillsSlowly && sinceRelease >= RELEASE_PERIODS ? Step.RELEASE : Step.NONE;
   }
 
   void done(Step step, Sample after) {

@@ -67,8 +67,8 @@ final class Pages {
   }
 
   @SuppressWarnings("restricted") // the launcher allows it
-  private static MethodHandle function(String name, FunctionDescriptor shape, Linker.Option... options) {
+  private static MethodHandle function(String name, FunctionDescriptor descriptor, Linker.Option... options) {
     var linker = Linker.nativeLinker();
-    return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), shape, options);
+    return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), descriptor, options);
   }
 }

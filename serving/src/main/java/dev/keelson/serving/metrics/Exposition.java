@@ -14,37 +14,37 @@ final class Exposition {
   private Exposition() {}
 
   static String text(List<Family> families) {
-    var page = new StringBuilder();
-    families.forEach(family -> append(page, family));
-    return page.toString();
+    var out = new StringBuilder();
+    families.forEach(family -> append(out, family));
+    return out.toString();
   }
 
-  private static void append(StringBuilder page, Family family) {
+  private static void append(StringBuilder out, Family family) {
     var samples = family.samples().get();
     if (samples.isEmpty()) {
       return;
     }
-    page.append("# HELP ").append(family.name()).append(' ').append(family.help()).append('\n');
+    out.append("# HELP ").append(family.name()).append(' ').append(family.help()).append('\n');
     var kind = switch (family.kind()) {
       case COUNTER -> "counter";
       case GAUGE -> "gauge";
       case HISTOGRAM -> "histogram";
     };
-    page.append("# TYPE ").append(family.name()).append(' ').append(kind).append('\n');
-    samples.forEach(sample -> append(page, family.name(), sample));
+    out.append("# TYPE ").append(family.name()).append(' ').append(kind).append('\n');
+    samples.forEach(sample -> append(out, family.name(), sample));
   }
 
-  private static void append(StringBuilder page, String name, Sample sample) {
-    page.append(name).append(sample.suffix());
-    char before = '{';
+  private static void append(StringBuilder out, String name, Sample sample) {
+    out.append(name).append(sample.suffix());
+    char separator = '{';
     for (var label : sample.labels().entrySet()) {
-      page.append(before).append(label.getKey()).append("=\"").append(escaped(label.getValue())).append('"');
-      before = ',';
+      out.append(separator).append(label.getKey()).append("=\"").append(escaped(label.getValue())).append('"');
+      separator = ',';
     }
-    if (before == ',') {
-      page.append('}');
+    if (separator == ',') {
+      out.append('}');
     }
-    page.append(' ').append(number(sample.value())).append('\n');
+    out.append(' ').append(number(sample.value())).append('\n');
   }
 
   private static String escaped(String value) {

@@ -35,26 +35,27 @@ public record Family(String name, Kind kind, String help, Supplier<List<Sample>>
   }
 
   /** Creates a metric with a value for each set of labels. */
-  public static Family labelled(String name, Kind kind, String help, Supplier<Map<Map<String, String>, Double>> now) {
-    return new Family(name, kind, help, () -> now.get().entrySet().stream()
+  public static Family labelled(String name, Kind kind, String help,
+      Supplier<Map<Map<String, String>, Double>> current) {
+    return new Family(name, kind, help, () -> current.get().entrySet().stream()
         .map(entry -> Sample.of(entry.getKey(), entry.getValue()))
         .toList());
   }
 
-  public static Family histogram(String name, String help, Supplier<Histogram> now) {
-    return new Family(name, Kind.HISTOGRAM, help, () -> Sample.of(Map.of(), now.get()));
+  public static Family histogram(String name, String help, Supplier<Histogram> current) {
+    return new Family(name, Kind.HISTOGRAM, help, () -> Sample.of(Map.of(), current.get()));
   }
 
   /** Creates a metric with a histogram for each set of labels, from live {@link Durations}. */
-  public static Family durations(String name, String help, Supplier<Map<Map<String, String>, Durations>> now) {
-    return new Family(name, Kind.HISTOGRAM, help, () -> now.get().entrySet().stream()
+  public static Family durations(String name, String help, Supplier<Map<Map<String, String>, Durations>> current) {
+    return new Family(name, Kind.HISTOGRAM, help, () -> current.get().entrySet().stream()
         .flatMap(entry -> Sample.of(entry.getKey(), entry.getValue().histogram()).stream())
         .toList());
   }
 
   /** Creates a metric with a histogram for each set of labels, from snapshots. */
-  public static Family histograms(String name, String help, Supplier<Map<Map<String, String>, Histogram>> now) {
-    return new Family(name, Kind.HISTOGRAM, help, () -> now.get().entrySet().stream()
+  public static Family histograms(String name, String help, Supplier<Map<Map<String, String>, Histogram>> current) {
+    return new Family(name, Kind.HISTOGRAM, help, () -> current.get().entrySet().stream()
         .flatMap(entry -> Sample.of(entry.getKey(), entry.getValue()).stream())
         .toList());
   }

@@ -22,7 +22,7 @@ public final class Registry {
   }
 
   /** Renders the body of /metrics. May block, because some values are read from the store and from /proc. */
-  public byte[] page() {
+  public byte[] render() {
     return Exposition.text(families).getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -30,7 +30,7 @@ public final class OwnerQueries {
   /** {@code keelson up} gives its servers the path of the socket in this variable. */
   public static final String SOCKET_VARIABLE = "KEELSON_STORE_ADMINS_SOCKET";
 
-  private static final Duration RESPONSE_MAX = Duration.ofSeconds(30);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(100);
 
   /** Decides whether the client of a connection is an administrator. May block. */
@@ -49,7 +49,7 @@ public final class OwnerQueries {
         out.writeShort(end.getPort());
       }
       channel.configureBlocking(false).register(selector, SelectionKey.OP_READ);
-      selector.select(RESPONSE_MAX.toMillis());
+      selector.select(RESPONSE_TIMEOUT.toMillis());
       var response = ByteBuffer.allocate(1);
       if (channel.read(response) != 1) {
         throw new IOException("no response from " + socket);
@@ -66,7 +66,8 @@ public final class OwnerQueries {
     Workers.SYSTEM.named("owner-queries").onPlatformThread().start(() -> {
       try (var channel = listener.accept()) {
         var in = new DataInputStream(Channels.newInputStream(channel));
-        Channels.newOutputStream(channel).write(check.isAdministrator(new Connection(end(in), end(in))) ? 1 : 0);
+        Channels.newOutputStream(channel).write(check.isAdministrator(new Connection(readAddress(in), readAddress(in)))
+            ? 1 : 0);
         return Next.now();
       } catch (IOException | RuntimeException _) {
         // The server logs that it got no response.
@@ -76,7 +77,7 @@ public final class OwnerQueries {
     return listener;
   }
 
-  private static InetSocketAddress end(DataInputStream in) throws IOException {
+  private static InetSocketAddress readAddress(DataInputStream in) throws IOException {
     return new InetSocketAddress(InetAddress.ofLiteral(in.readUTF()), in.readUnsignedShort());
   }
 }

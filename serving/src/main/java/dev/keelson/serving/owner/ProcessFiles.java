@@ -31,7 +31,7 @@ record ProcessFiles(Path directory) {
   }
 
   /** Whether it is in a PID namespace below that of {@code host}, or in a pod that {@code host} is not in. */
-  boolean isContained(ProcessFiles host) throws IOException {
+  boolean isInContainer(ProcessFiles host) throws IOException {
     if (status("NSpid:").size() != host.status("NSpid:").size()) {
       return true;
     }

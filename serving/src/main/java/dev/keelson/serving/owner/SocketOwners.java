@@ -52,7 +52,7 @@ public final class SocketOwners {
       try {
         if (process.uid() == socket.uid() && process.holds(socket)) {
           // A server connects for users of its API, as for pods/proxy. It never needs a client port itself.
-          return !process.isContained(host) && !RUNTIMES.contains(process.name()) && !isRelay.test(process)
+          return !process.isInContainer(host) && !RUNTIMES.contains(process.name()) && !isRelay.test(process)
               && !process.isServer();
         }
       } catch (AccessDeniedException _) {
@@ -67,7 +67,7 @@ public final class SocketOwners {
 
   private boolean mayBeContainerOnHostNetwork(ProcessFiles process) {
     try {
-      return process.sharesNetwork(host) && process.isContained(host);
+      return process.sharesNetwork(host) && process.isInContainer(host);
     } catch (IOException failed) {
       return !(failed instanceof NoSuchFileException) && Files.exists(process.directory());
     }

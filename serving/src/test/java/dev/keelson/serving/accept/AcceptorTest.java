@@ -40,7 +40,7 @@ final class AcceptorTest {
   @Test
   void who_keeps_his_place_too_long_loses_it() throws IOException {
     try (var serverSocket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-      new Acceptor(serverSocket, 1, Acceptor.within(Duration.ofMillis(200), client -> {
+      new Acceptor(serverSocket, 1, Acceptor.withTimeout(Duration.ofMillis(200), client -> {
         client.getOutputStream().write(1);
         while (client.getInputStream().read() >= 0) {
           client.getOutputStream().write(new byte[1 << 20]);

@@ -40,6 +40,7 @@ class RequestTargetTest {
 
   @Test
   void a_path_is_encoded_as_go_does_it() {
-    assertEquals("/a%20b/%3F%25%21%27%28%2A/$&+,:;=@-_.~/%FF", Percent.encodePath("/a b/?%!'(*/$&+,:;=@-_.~/\u00ff"));
+    assertEquals("/a%20b/%3F%25%21%27%28%2A/$&+,:;=@-_.~/%FF",
+        PercentEncoding.encodePath("/a b/?%!'(*/$&+,:;=@-_.~/\u00ff"));
   }
 }

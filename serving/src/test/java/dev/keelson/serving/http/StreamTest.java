@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 /** Answers that go out piece by piece. */
 @Timeout(30)
 class StreamTest {
-  private final LinkedBlockingQueue<AnswerStream> streams = new LinkedBlockingQueue<>();
+  private final LinkedBlockingQueue<ResponseStream> streams = new LinkedBlockingQueue<>();
 
   private final HttpHandler handler = call -> {
     if (call.path().equals("/whole")) {
@@ -28,7 +28,7 @@ class StreamTest {
     } else if (call.path().equals("/list")) {
       streams.add(call.beginFinite(200, "text/plain", List.of()));
     } else {
-      streams.add(call.begin(200, "text/plain", Header.all(Map.of("X-A", "b"))));
+      streams.add(call.begin(200, "text/plain", Header.fromMap(Map.of("X-A", "b"))));
     }
   };
 

@@ -50,11 +50,11 @@ class WebSocketTest {
   private static void repeat(WebSocket socket) {
     socket.next(message -> {
       var text = new String(message, UTF_8);
-      socket.answers().write(message, () -> { });
+      socket.responses().write(message, () -> { });
       if (text.equals("bye")) {
-        socket.answers().end();
+        socket.responses().end();
       } else {
-        socket.answers().write("!\n".getBytes(UTF_8), () -> { });
+        socket.responses().write("!\n".getBytes(UTF_8), () -> { });
         repeat(socket);
       }
     });
@@ -79,7 +79,7 @@ class WebSocketTest {
 
   @Test
   void a_message_that_is_too_long_ends_it() throws Exception {
-    try (var server = open(HttpServerLimits.DEFAULT.withBodies(10)); var http = HttpClient.newHttpClient()) {
+    try (var server = open(HttpServerLimits.DEFAULT.withBodyBytesMax(10)); var http = HttpClient.newHttpClient()) {
       var received = new Receiver();
       var client = http.newWebSocketBuilder().buildAsync(uri(server), received).get();
       client.sendText("123456", false).get();
@@ -90,7 +90,7 @@ class WebSocketTest {
 
   @Test
   void a_frame_that_is_too_long_ends_it_with_the_same_word() throws Exception {
-    try (var server = open(HttpServerLimits.DEFAULT.withBodies(10)); var http = HttpClient.newHttpClient()) {
+    try (var server = open(HttpServerLimits.DEFAULT.withBodyBytesMax(10)); var http = HttpClient.newHttpClient()) {
       var received = new Receiver();
       var client = http.newWebSocketBuilder().buildAsync(uri(server), received).get();
       client.sendText("12345678901", true).get();

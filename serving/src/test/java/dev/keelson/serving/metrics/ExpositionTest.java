@@ -35,7 +35,7 @@ class ExpositionTest {
         # TYPE b gauge
         b 1
         """,
-        new String(registry.page(), StandardCharsets.UTF_8));
+        new String(registry.render(), StandardCharsets.UTF_8));
   }
 
   @Test
@@ -52,7 +52,7 @@ class ExpositionTest {
         h_sum 1.5
         h_count 3
         """,
-        new String(registry.page(), StandardCharsets.UTF_8));
+        new String(registry.render(), StandardCharsets.UTF_8));
   }
 
   @Test

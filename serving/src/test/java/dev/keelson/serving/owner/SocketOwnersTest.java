@@ -39,13 +39,13 @@ final class SocketOwnersTest {
       try (var accepted = listener.accept()) {
         var ends = ends(accepted);
         try (client) {
-          assertTrue(OWNERS.isOneOf(Administrators.usual(), ends));
+          assertTrue(OWNERS.isOneOf(Administrators.defaults(), ends));
           assertFalse(OWNERS.isOneOf(Set.of(4711L), ends));
-          assertFalse(OWNERS.exceptProcess(ProcessHandle.current().pid()).isOneOf(Administrators.usual(), ends));
+          assertFalse(OWNERS.exceptProcess(ProcessHandle.current().pid()).isOneOf(Administrators.defaults(), ends));
           client.shutdownOutput();
-          assertTrue(OWNERS.isOneOf(Administrators.usual(), ends));
+          assertTrue(OWNERS.isOneOf(Administrators.defaults(), ends));
         }
-        assertFalse(OWNERS.isOneOf(Administrators.usual(), ends));
+        assertFalse(OWNERS.isOneOf(Administrators.defaults(), ends));
       }
     }
   }

@@ -135,18 +135,18 @@ public final class ClusterAddon {
             + ", and run the command again");
       }
     }
-    var earlier = recorded();
+    var earlier = readInventory();
     // An object that is being deleted would accept the manifest, and then disappear.
     awaitDeletions(Set.of(), deadline);
     var wanted = manifest.stream().map(ObjectId::of).collect(toSet());
-    record(Stream.concat(earlier.stream(), wanted.stream()).collect(toSet()));
+    writeInventory(Stream.concat(earlier.stream(), wanted.stream()).collect(toSet()));
     var created = new ArrayList<AddonObject>();
-    List<ObjectId> leftOut;
+    List<ObjectId> skipped;
     try {
-      leftOut = apply(created, deadline);
+      skipped = apply(created, deadline);
     } catch (UserError rejected) {
       delete(created);
-      record(earlier);
+      writeInventory(earlier);
       throw rejected;
     }
     var kinds = new ServedKinds(client);
@@ -157,17 +157,17 @@ public final class ClusterAddon {
         remaining.add(id);
       }
     }
-    record(remaining);
+    writeInventory(remaining);
     if (!await(deadline, () -> state() == State.ENABLED)) {
       throw new UserError("the add-on " + addon.name() + " is installed, but not ready after " + timeout.toSeconds()
           + " s" + podProblem().map(problem -> " (" + problem + ")").orElse("") + "; its pods need the images "
           + String.join(", ", addon.images()) + "; see \"kubectl -n " + addon.namespace() + " get events\"");
     }
-    return leftOut;
+    return skipped;
   }
 
   private List<ObjectId> apply(List<AddonObject> created, Instant deadline) throws InterruptedException {
-    var leftOut = new ArrayList<ObjectId>();
+    var skipped = new ArrayList<ObjectId>();
     for (var object : manifest) {
       if (hasCrdFor(ObjectId.of(object))) {
         await(deadline, () -> new ServedKinds(client).locate(object).isPresent());
@@ -176,13 +176,13 @@ public final class ClusterAddon {
       if (location.isPresent()) {
         apply(location.get(), object, created);
       } else if (Applier.isOptional(object)) {
-        leftOut.add(ObjectId.of(object));
+        skipped.add(ObjectId.of(object));
       } else {
         throw new UserError("cannot enable " + addon.name() + ": the cluster does not serve "
             + ApiObject.of(object).kind() + " in " + ApiObject.of(object).apiVersion());
       }
     }
-    return leftOut;
+    return skipped;
   }
 
   private void apply(Location location, ObjectNode object, List<AddonObject> created) {
@@ -231,23 +231,23 @@ public final class ClusterAddon {
    */
   public void disable(boolean wipe, Duration timeout) throws InterruptedException {
     var deadline = clock.instant().plus(timeout);
-    var recorded = recorded();
+    var recorded = readInventory();
     var existing = existing(recorded);
     refuseIfFromDirectory(existing);
     delete(owned(existing).stream()
         .filter(object -> !object.id().isCrd() && (wipe || !object.id().holdsData())).toList());
     awaitDeletions(recorded, deadline);
     if (wipe) {
-      record(Set.of());
+      writeInventory(Set.of());
     }
   }
 
   /** Returns the objects in the inventory; none if a release without inventories has enabled the add-on. */
-  private Set<ObjectId> recorded() {
+  private Set<ObjectId> readInventory() {
     return inventories.find(inventoryName()).map(inventory -> inventory.objects().keySet()).orElse(Set.of());
   }
 
-  private void record(Set<ObjectId> ids) {
+  private void writeInventory(Set<ObjectId> ids) {
     if (ids.isEmpty()) {
       inventories.delete(inventoryName());
     } else {

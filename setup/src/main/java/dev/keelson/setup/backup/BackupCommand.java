@@ -41,7 +41,7 @@ public final class BackupCommand implements Callable<Integer> {
   private @Nullable CommandSpec spec;
 
   /** The flags of the subcommands that change backups; only one of them runs at a time. */
-  static final class Changing {
+  static final class WriteFlags {
     @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "30m", converter = DurationConverter.class,
         description = "How long to wait for a backup that is already running (default: ${DEFAULT-VALUE}).")
     private Duration timeout = Duration.ZERO;
@@ -51,7 +51,7 @@ public final class BackupCommand implements Callable<Integer> {
   }
 
   /** The flags of the subcommands that decrypt a backup. */
-  static final class Reading {
+  static final class ReadFlags {
     @Option(names = "--token-file", paramLabel = "FILE",
         description = "File with the server token that encrypts the backup (default: this server's token).")
     private @Nullable Path token;
@@ -68,28 +68,28 @@ public final class BackupCommand implements Callable<Integer> {
   @Command(name = "save", mixinStandardHelpOptions = true, sortOptions = false, abbreviateSynopsis = true,
       description = "Saves a backup and reads it back. Without FILE, it also uploads it and deletes old ones, as for a"
           + " scheduled backup.")
-  void save(@Mixin ServerOptions options, @Mixin Changing changing,
+  void save(@Mixin ServerOptions options, @Mixin WriteFlags changing,
       @Option(names = "--before-upgrade", description = "Label the backup as taken before an upgrade, and do nothing"
           + " on a machine that is not a server.") boolean beforeUpgrade,
       @Option(names = "--no-volumes", description = "Skip the volumes that the server's settings choose, as"
           + " --before-upgrade does. The backup then does not count for the schedule.") boolean noVolumes,
       @Parameters(paramLabel = "FILE", arity = "0..1", description = "A new file, a directory or an s3:// URL. Such a"
           + " backup is never deleted automatically.") @Nullable String file) throws IOException, InterruptedException {
-    if (file != null && (options.givenTargets().namesTarget() || beforeUpgrade)) {
+    if (file != null && (options.givenTargets().hasTargetFlags() || beforeUpgrade)) {
       throw new ParameterException(command(),
           "FILE cannot be combined with --backup-dir, --backup-keep, --backup-s3-url or --before-upgrade");
     }
     boolean withVolumes = !noVolumes && !beforeUpgrade;
-    if (options.givenTargets().namesVolumes() && (!withVolumes || options.server().targets().volumes().isEmpty())) {
+    if (options.givenTargets().hasVolumeFlags() && (!withVolumes || options.server().targets().volumes().isEmpty())) {
       throw new ParameterException(command(), withVolumes ? "no volumes are chosen: add --backup-volumes"
           : "the flags for volumes cannot be combined with --no-volumes or --before-upgrade");
     }
-    var saving = saving(options, changing, withVolumes);
+    var saver = saver(options, changing, withVolumes);
     if (file != null) {
-      saving.saveAs(file, changing.timeout);
-    } else if (!beforeUpgrade || saving.hasServer()) {
+      saver.saveAs(file, changing.timeout);
+    } else if (!beforeUpgrade || saver.hasServer()) {
       boolean asConfigured = !options.givenTargets().isGiven() && !options.givesPassphrase();
-      saving.save(beforeUpgrade ? "upgrade" : "manual", asConfigured, changing.timeout);
+      saver.save(beforeUpgrade ? "upgrade" : "manual", asConfigured, changing.timeout);
     }
   }
 
@@ -97,54 +97,54 @@ public final class BackupCommand implements Callable<Integer> {
       abbreviateSynopsis = true, description = "Lists the backups in the backup directory and in S3.")
   void list(@Mixin ServerOptions options, @Parameters(paramLabel = "DIR", arity = "0..1",
       description = "Another directory, or the s3:// URL of a folder.") @Nullable String place) throws IOException {
-    new Inspecting(options.server(), this::print).list(Optional.ofNullable(place));
+    new BackupLister(options.server(), this::print).list(Optional.ofNullable(place));
   }
 
   @Command(name = "verify", mixinStandardHelpOptions = true, sortOptions = false, abbreviateSynopsis = true,
       description = "Checks a backup's checksum. If its token or passphrase is at hand, it also decrypts it, and has"
           + " the nodes read all data of its volumes.")
-  void verify(@Mixin ServerOptions options, @Mixin Reading reading,
+  void verify(@Mixin ServerOptions options, @Mixin ReadFlags reading,
       @Option(names = "--no-volumes", description = "Check only the store, which needs no running cluster.")
       boolean noVolumes,
       @Parameters(paramLabel = "FILE", arity = "0..1", description = "A file or an s3:// URL (default: the newest"
           + " backup in the backup directory, and that in S3).") @Nullable String file)
       throws IOException, InterruptedException {
-    verifying(options, reading).verify(Optional.ofNullable(file), !noVolumes);
+    verifier(options, reading).verify(Optional.ofNullable(file), !noVolumes);
   }
 
   @Command(name = "rehearse", mixinStandardHelpOptions = true, sortOptions = false, abbreviateSynopsis = true,
       description = "Restores a backup's store and volumes into temporary directories, checks them, and deletes them."
           + " The cluster keeps running with its own data.")
-  void rehearse(@Mixin ServerOptions options, @Mixin Reading reading,
+  void rehearse(@Mixin ServerOptions options, @Mixin ReadFlags reading,
       @Parameters(paramLabel = "FILE", arity = "0..1", description = "A file or an s3:// URL (default: the newest"
           + " backup in the backup directory).") @Nullable String file) throws IOException, InterruptedException {
-    verifying(options, reading).rehearse(Optional.ofNullable(file));
+    verifier(options, reading).rehearse(Optional.ofNullable(file));
   }
 
-  private Verifying verifying(ServerOptions options, Reading reading) throws IOException {
+  private BackupVerifier verifier(ServerOptions options, ReadFlags reading) throws IOException {
     if (reading.token != null && options.givesPassphrase()) {
       throw new UserError("a backup has either a token or a passphrase: remove --token-file or --passphrase-file");
     }
     Logs.start("off", List.of(), false); // the store and the API client log
     var server = options.server(reading.kubeconfig);
-    return new Verifying(server, options.givesPassphrase() ? server.files().secret()
+    return new BackupVerifier(server, options.givesPassphrase() ? server.files().secret()
         : Optional.ofNullable(reading.token).map(BackupSecret::ofTokenFile), this::print);
   }
 
   @Command(name = "prune", mixinStandardHelpOptions = true, sortOptions = false, abbreviateSynopsis = true,
       description = "Deletes this server's oldest backups, down to --backup-keep. An intact one always stays.")
-  void prune(@Mixin ServerOptions options, @Mixin Changing changing) throws IOException, InterruptedException {
-    saving(options, changing, true).prune(changing.timeout);
+  void prune(@Mixin ServerOptions options, @Mixin WriteFlags changing) throws IOException, InterruptedException {
+    saver(options, changing, true).prune(changing.timeout);
   }
 
   /** Runs {@code keelson backup save --before-upgrade}, but fails on a machine that is not a server. */
   public static void saveBeforeUpgrade(Consumer<String> out) throws IOException, InterruptedException {
-    new Saving(new ServerOptions().server(), false, out).save("upgrade", true, Duration.ofMinutes(30));
+    new BackupSaver(new ServerOptions().server(), false, out).save("upgrade", true, Duration.ofMinutes(30));
   }
 
-  private Saving saving(ServerOptions options, Changing changing, boolean withVolumes) {
+  private BackupSaver saver(ServerOptions options, WriteFlags changing, boolean withVolumes) {
     Logs.start("off", List.of(), false); // the store and the API client log
-    return new Saving(options.server(changing.kubeconfig), withVolumes, this::print);
+    return new BackupSaver(options.server(changing.kubeconfig), withVolumes, this::print);
   }
 
   private void print(String line) {

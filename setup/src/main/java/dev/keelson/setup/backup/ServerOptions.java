@@ -61,7 +61,7 @@ final class ServerOptions {
         .or(() -> Optional.of(layout.config()).filter(usual -> dataDirectory == null && !Files.notExists(usual)));
     var settings = file.map(MachineConfig::read);
     settings.ifPresent(read -> read.check(Program.SERVER));
-    var configured = ScheduleFlags.among(settings.map(read -> read.flags(Program.SERVER)).orElse(List.of()));
+    var configured = ScheduleFlags.parseFrom(settings.map(read -> read.flags(Program.SERVER)).orElse(List.of()));
     var data = path(dataDirectory, settings, "data-dir").orElse(layout.serverData());
     var keys = path(certDir, settings, "cert-dir").orElse(data.resolve("pki"));
     return new Server(new ServerFiles(data, keys, file, Optional.ofNullable(passphrase).or(configured::passphrase)),

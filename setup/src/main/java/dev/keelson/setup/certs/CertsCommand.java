@@ -74,7 +74,7 @@ public final class CertsCommand implements Callable<Integer> {
     var listed = new ArrayList<>(new ServerCertificates(installation.certDir(),
         flag -> config.server(flag).filter(text -> !text.isEmpty()).map(layout.root()::resolve)).list());
     for (var file : installation.membership().kubeconfigs().stream().limit(1).toList()) {
-      listed.add(ListedCertificate.read("node", file, "", ServerCertificates::ofKubeconfig));
+      listed.add(ListedCertificate.read("node", file, "", ServerCertificates::kubeconfigCertificate));
       listed.add(ListedCertificate.read("node/ca", file, "run \"keelson certs rotate-ca\" on a server", own ->
           Kubeconfig.authorities(own).stream().findFirst()
               .orElseThrow(() -> new IOException(own + " has no CA"))));

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
 
 /** The subcommands that rotate a key. They request the next step from a server, and poll until it is done. */
 abstract class RotateCommand implements Callable<Integer> {
-  private static final Backoff PAUSES = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
+  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
 
   private final String key;
   private final String preparation;
@@ -88,7 +88,7 @@ abstract class RotateCommand implements Callable<Integer> {
     }
     var out = command.commandLine().getOut();
     var file = kubeconfig();
-    try (var transport = HttpsTransport.patient(Kubeconfig.read(file), "keelson", Servers.PATIENT)) {
+    try (var transport = HttpsTransport.withLongTimeouts(Kubeconfig.read(file), "keelson", Servers.LONG_TIMEOUT)) {
       await(new RestClient(transport), RotationRoutes.PATH + command.name(), out);
     } catch (Refusal refused) {
       throw new UserError(switch (refused.code()) {
@@ -117,7 +117,7 @@ abstract class RotateCommand implements Callable<Integer> {
     var end = SystemTime.CLOCK.instant().plus(timeout);
     hasBegun = false;
     reported = "";
-    var _ = Wait.forever().backingOff(PAUSES).until(() -> advance(client, path, out, end));
+    var _ = Wait.forever().backingOff(BACKOFF).until(() -> advance(client, path, out, end));
   }
 
   /** Sends one request, and returns whether the step is done. */

@@ -37,7 +37,7 @@ enum Distribution {
 
   /** The words of ID and ID_LIKE in os-release(5). */
   static List<String> ids(Path root) {
-    return SystemText.of(root.resolve("etc/os-release")).or(() -> SystemText.of(root.resolve("usr/lib/os-release")))
+    return SystemText.read(root.resolve("etc/os-release")).or(() -> SystemText.read(root.resolve("usr/lib/os-release")))
         .orElse("").lines().filter(line -> line.matches("ID(_LIKE)?=.*"))
         .flatMap(line -> Arrays.stream(line.split("[=\"' ]+", -1))).toList();
   }

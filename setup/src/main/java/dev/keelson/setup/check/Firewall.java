@@ -16,13 +16,13 @@ import java.util.stream.Collectors;
  * Checks this machine's firewall. The agent itself lets pod traffic through iptables and firewalld, so for those only
  * the ports between machines are reported. They are warnings, because a single machine works without them.
  */
-record Firewall(Path root, Probe probe, Needs needs) {
+record Firewall(Path root, Probe probe, MachineProfile needs) {
   private List<Port> ports() {
     if (needs.isWitness()) {
       return needs.peerPorts().stream().map(port -> new Port("tcp", port)).toList();
     }
     var ports = new ArrayList<Port>();
-    if (needs.mayServe()) {
+    if (needs.mayBeServer()) {
       ports.add(new Port("tcp", needs.apiPort()));
       needs.peerPorts().forEach(port -> ports.add(new Port("tcp", port)));
     }
@@ -37,11 +37,11 @@ record Firewall(Path root, Probe probe, Needs needs) {
       return List.of(withoutRoot(ufw));
     }
     var findings = new ArrayList<Finding>();
-    firewalldZone().ifPresent(findings::add);
-    iptables(findings);
+    checkFirewalld().ifPresent(findings::add);
+    checkIptables(findings);
     if (probe.hasProgram("nft")) {
       try {
-        NftablesChain.read(probe, probe.hasProgram("iptables")).forEach(chain -> nftables(chain, findings));
+        NftablesChain.read(probe, probe.hasProgram("iptables")).forEach(chain -> checkNftables(chain, findings));
       } catch (IOException failed) {
         findings.add(Check.FIREWALL.skipped("cannot read the nftables rules: " + Causes.of(failed),
             "modprobe nf_tables; nft list chains"));
@@ -54,15 +54,15 @@ record Firewall(Path root, Probe probe, Needs needs) {
   private Finding withoutRoot(boolean ufw) throws InterruptedException {
     var hidden = " is on, and only root can see whether it allows " + list(ports());
     if (ufw) {
-      return Check.FIREWALL.skipped("ufw" + hidden, ufw(ports()));
+      return Check.FIREWALL.skipped("ufw" + hidden, ufwCommand(ports()));
     }
     return probe.hasProgram("firewall-cmd") && probe.output("systemctl", "is-active", "firewalld").isPresent()
-        ? Check.FIREWALL.skipped("firewalld" + hidden, firewalld(ports()))
+        ? Check.FIREWALL.skipped("firewalld" + hidden, firewalldCommand(ports()))
         : Check.FIREWALL.skipped("only root can read the firewall's rules", MachineChecks.AS_ROOT);
   }
 
   /** The command fails unless firewalld runs. */
-  private Optional<Finding> firewalldZone() throws InterruptedException {
+  private Optional<Finding> checkFirewalld() throws InterruptedException {
     return probe.output("firewall-cmd", "--list-all").map(zone -> {
       var lines = zone.lines().map(String::strip).toList();
       var open = lines.stream().filter(line -> line.startsWith("ports:"))
@@ -70,11 +70,11 @@ record Firewall(Path root, Probe probe, Needs needs) {
       var closed = closed(port -> lines.contains("target: ACCEPT")
           || open.stream().anyMatch(range -> range.endsWith("/" + port.protocol()) && port.isIn(range)));
       return closed.isEmpty() ? Check.FIREWALL.ok("firewalld allows " + list(ports()))
-          : blocked("the default zone of firewalld", closed, firewalld(closed));
+          : blocked("the default zone of firewalld", closed, firewalldCommand(closed));
     });
   }
 
-  private void iptables(List<Finding> findings) throws InterruptedException {
+  private void checkIptables(List<Finding> findings) throws InterruptedException {
     boolean v6 = needs.address().filter(IpSyntax::isV6).isPresent();
     var program = v6 ? "ip6tables" : "iptables";
     // Listing a legacy table would create it.
@@ -92,9 +92,9 @@ record Firewall(Path root, Probe probe, Needs needs) {
     boolean ufw = rules.hasChain("ufw-before-input") || rules.hasChain("ufw6-before-input");
     var closed = closed(rules::accepts);
     if (!closed.isEmpty()) {
-      findings.add(ufw ? blocked("ufw", closed, ufw(closed)) : blocked("the INPUT chain of " + program, closed,
-          each(closed, port -> program + " -I INPUT -p " + port.protocol() + " --dport " + port.number() + " -j ACCEPT")
-              + "  # and save the rules"));
+      findings.add(ufw ? blocked("ufw", closed, ufwCommand(closed)) : blocked("the INPUT chain of " + program, closed,
+          joinCommands(closed, port -> program + " -I INPUT -p " + port.protocol() + " --dport " + port.number()
+              + " -j ACCEPT") + "  # and save the rules"));
     } else if (ufw) {
       findings.add(Check.FIREWALL.ok("ufw allows " + list(ports())));
     }
@@ -105,7 +105,7 @@ record Firewall(Path root, Probe probe, Needs needs) {
     }
   }
 
-  private void nftables(NftablesChain chain, List<Finding> findings) {
+  private void checkNftables(NftablesChain chain, List<Finding> findings) {
     var subject = "the nftables chain \"" + chain.id() + "\"";
     var save = "  # and add the rules to nftables.conf";
     boolean forward = chain.hook().equals("forward");
@@ -122,7 +122,7 @@ record Firewall(Path root, Probe probe, Needs needs) {
     var closed = forward ? List.<Port>of() : closed(chain::accepts);
     if (!closed.isEmpty()) {
       findings.add(blocked(subject, closed,
-          each(closed, port -> chain.insert(port.protocol() + " dport " + port.number())) + save));
+          joinCommands(closed, port -> chain.insert(port.protocol() + " dport " + port.number())) + save));
     }
   }
 
@@ -135,16 +135,16 @@ record Firewall(Path root, Probe probe, Needs needs) {
         + " cluster connect to", fix);
   }
 
-  static String ufw(List<Port> ports) {
-    return each(ports, port -> "ufw allow " + port);
+  static String ufwCommand(List<Port> ports) {
+    return joinCommands(ports, port -> "ufw allow " + port);
   }
 
-  static String firewalld(List<Port> ports) {
+  static String firewalldCommand(List<Port> ports) {
     return "firewall-cmd --permanent" + ports.stream().map(port -> " --add-port=" + port).collect(Collectors.joining())
         + " && firewall-cmd --reload";
   }
 
-  private static String each(List<Port> ports, Function<Port, String> command) {
+  private static String joinCommands(List<Port> ports, Function<Port, String> command) {
     return ports.stream().map(command).collect(Collectors.joining(" && "));
   }
 

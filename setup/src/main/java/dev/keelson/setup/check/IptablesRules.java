@@ -94,7 +94,7 @@ final class IptablesRules {
   }
 
   private boolean isOwn(String network) {
-    return address.filter(own -> IpSyntax.network(network).isEmpty()
+    return address.filter(own -> IpSyntax.cidrErrors(network).isEmpty()
         && IpSyntax.contains(network, own + (IpSyntax.isV6(own) ? "/128" : "/32"))).isPresent();
   }
 }

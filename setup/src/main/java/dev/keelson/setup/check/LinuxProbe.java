@@ -26,9 +26,9 @@ import java.util.Optional;
 public class LinuxProbe implements Probe {
   /** The search path of systemd's units. That of a shell may lack the sbin directories. */
   private static final String UNIT_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-  private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
   /** Long enough for a program's start on a very slow machine. */
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(60);
+  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(60);
   /** For adjtimex(2): a buffer size that fits struct timex, and the result for an unsynchronised clock. */
   private static final int TIMEX_BYTES = 256;
   private static final int TIME_ERROR = 5;
@@ -57,14 +57,14 @@ public class LinuxProbe implements Probe {
     var words = new ArrayList<>(List.of(command));
     words.set(0, program.get().toString());
     try {
-      return Optional.of(Tools.HERE.withTimeout(ANSWER_MAX).run(words.toArray(String[]::new)));
+      return Optional.of(Tools.HOST.withTimeout(COMMAND_TIMEOUT).run(words.toArray(String[]::new)));
     } catch (ToolFailure _) {
       return Optional.empty();
     }
   }
 
   @Override
-  public Optional<String> listener(InetSocketAddress address) {
+  public Optional<String> portOwner(InetSocketAddress address) {
     try (var socket = new ServerSocket()) {
       socket.setReuseAddress(true);
       socket.bind(address);
@@ -103,7 +103,7 @@ public class LinuxProbe implements Probe {
 
   @Override
   public Reach connect(String host, int port) {
-    try (var _ = GoDialer.connect(host, port, CONNECT_MAX)) {
+    try (var _ = GoDialer.connect(host, port, CONNECT_TIMEOUT)) {
       return Reach.OPEN;
     } catch (UnknownHostException _) {
       return Reach.UNKNOWN_HOST;

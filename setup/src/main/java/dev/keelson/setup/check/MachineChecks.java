@@ -21,13 +21,13 @@ public record MachineChecks(MachineLayout layout, Probe probe, Systemd systemd) 
   }
 
   /** The values of the configuration must have passed {@code MachineConfig.check}. */
-  public List<Finding> run(Needs needs) throws InterruptedException {
+  public List<Finding> run(MachineProfile needs) throws InterruptedException {
     var root = layout.root();
     var distribution = Distribution.of(root);
-    var kernel = new Kernel(root, probe, needs, distribution);
-    var programs = new Programs(root, probe, needs, distribution);
-    var storage = new Storage(layout, probe, needs, distribution);
-    var servers = new Servers(probe, needs, distribution);
+    var kernel = new KernelChecks(root, probe, needs, distribution);
+    var programs = new ProgramChecks(root, probe, needs, distribution);
+    var storage = new StorageChecks(layout, probe, needs, distribution);
+    var servers = new ServerChecks(probe, needs, distribution);
     var findings = new ArrayList<Finding>();
     if (!needs.isWitness()) { // only pods need these
       findings.addAll(attempt(Check.KERNEL, kernel::version));
@@ -42,7 +42,7 @@ public record MachineChecks(MachineLayout layout, Probe probe, Systemd systemd) 
     findings.addAll(attempt(Check.DIRECTORIES, storage::directories));
     findings.addAll(attempt(Check.DIRECTORIES, storage::kubeletPods));
     findings.addAll(attempt(Check.DISK, storage::disks));
-    findings.addAll(attempt(Check.PORTS, new Ports(root, probe, systemd, needs)::check));
+    findings.addAll(attempt(Check.PORTS, new PortChecks(root, probe, systemd, needs)::check));
     findings.addAll(attempt(Check.FIREWALL, new Firewall(root, probe, needs)::check));
     findings.addAll(attempt(Check.SERVERS, servers::reachability));
     findings.addAll(attempt(Check.CLOCK, servers::synchronization));
@@ -59,7 +59,7 @@ public record MachineChecks(MachineLayout layout, Probe probe, Systemd systemd) 
     }
   }
 
-  private List<Finding> units(Needs needs) throws IOException, InterruptedException {
+  private List<Finding> units(MachineProfile needs) throws IOException, InterruptedException {
     if (!systemd.isRunning()) {
       return List.of(Check.UNITS.ok("systemd is not running; init and join print the commands that start Keelson"));
     }

@@ -29,7 +29,7 @@ public interface Probe {
   Optional<String> output(String... command) throws InterruptedException;
 
   /** The process that prevents listening there, such as {@code etcd (pid 512)}; empty if the port is free. */
-  Optional<String> listener(InetSocketAddress address);
+  Optional<String> portOwner(InetSocketAddress address);
 
   /** The file system of an existing path. */
   Disk disk(Path path) throws IOException;

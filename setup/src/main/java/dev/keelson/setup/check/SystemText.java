@@ -13,7 +13,7 @@ final class SystemText {
   private SystemText() {}
 
   /** Empty if the file is missing or unreadable. */
-  static Optional<String> of(Path file) {
+  static Optional<String> read(Path file) {
     try (var raw = Files.newInputStream(file);
         var in = file.toString().endsWith(".gz") ? new GZIPInputStream(raw) : raw) {
       return Optional.of(TextFile.decodeLeniently(file.toString(), in.readNBytes(TextFile.BYTES_MAX)).text());
@@ -23,6 +23,6 @@ final class SystemText {
   }
 
   static List<String> lines(Path file) {
-    return of(file).orElse("").lines().map(String::strip).toList();
+    return read(file).orElse("").lines().map(String::strip).toList();
   }
 }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 record Version(int major, int minor, String text) {
   private static final Pattern NUMBER = Pattern.compile("(\\d{1,6})\\.(\\d{1,6})(\\.\\d+)?");
 
-  static Optional<Version> in(String text) {
+  static Optional<Version> findIn(String text) {
     return NUMBER.matcher(text).results().findFirst()
         .map(found -> new Version(Integer.parseInt(found.group(1)), Integer.parseInt(found.group(2)), found.group()));
   }

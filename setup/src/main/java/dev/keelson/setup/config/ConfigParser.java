@@ -44,7 +44,7 @@ final class ConfigParser {
     var text = file.text().stripLeading().startsWith("{") ? file.text().replace('\t', ' ') : file.text();
     var factory = new YAMLAnchorReplayingFactory();
     try (var parser = factory.createParser(new StringReader(text))) {
-      return new ConfigParser(file, parser).document();
+      return new ConfigParser(file, parser).parseDocument();
     } catch (JsonProcessingException invalid) {
       throw syntaxError(file, invalid);
     }
@@ -62,11 +62,11 @@ final class ConfigParser {
         .filter(part -> !part.isEmpty() && !part.startsWith(" ")).collect(Collectors.joining(", ")));
   }
 
-  private ConfigFile document() throws IOException {
+  private ConfigFile parseDocument() throws IOException {
     boolean read = false;
     for (var token = parser.nextToken(); token != null; token = parser.nextToken()) {
       if (token == JsonToken.START_OBJECT && !read) {
-        map(Optional.empty());
+        parseMap(Optional.empty());
         read = true;
       } else if (!isAbsent()) {
         throw file.error(line(), read ? "a second YAML document: remove the line \"---\" before it"
@@ -86,7 +86,7 @@ final class ConfigParser {
     return parser.currentTokenLocation().getLineNr();
   }
 
-  private void map(Optional<Program> section) throws IOException {
+  private void parseMap(Optional<Program> section) throws IOException {
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
       int line = line();
       int indentation = parser.currentTokenLocation().getColumnNr() - 1;
@@ -96,7 +96,7 @@ final class ConfigParser {
       if (heading.isPresent() && section.isPresent()) {
         throw file.error(line, "the section \"" + label + ":\" is inside another: remove its indentation");
       } else if (heading.isPresent()) {
-        section(heading.get(), line);
+        parseSection(heading.get(), line);
       } else {
         lastValueLine = line;
         add(setting(section, label, line), line, indentation);
@@ -104,14 +104,14 @@ final class ConfigParser {
     }
   }
 
-  private void section(Program program, int line) throws IOException {
+  private void parseSection(Program program, int line) throws IOException {
     var earlier = sectionLines.put(program, line);
     if (earlier != null) {
       throw file.error(line, "the section \"" + program.command() + ":\" is also in line " + earlier
           + ": merge the two");
     }
     if (parser.currentToken() == JsonToken.START_OBJECT) {
-      map(Optional.of(program));
+      parseMap(Optional.of(program));
     } else if (!isAbsent()) {
       throw file.error(line, "\"" + program.command() + ":\" is a section and takes indented settings, not a value"
           + (program == Program.SERVER ? "; to name the cluster, write \"join: TOKEN@https://SERVER:6443\"" : ""));
@@ -185,7 +185,7 @@ final class ConfigParser {
         items.add(scalar(key, expected));
       }
     } else if (parser.currentToken() == JsonToken.START_OBJECT && key.form() == Key.Form.MAP) {
-      pairs(key, expected, items);
+      parsePairs(key, expected, items);
     } else if (!isAbsent()) {
       items.add(scalar(key, expected));
     }
@@ -195,7 +195,7 @@ final class ConfigParser {
     return key.items(items);
   }
 
-  private void pairs(Key key, String expected, List<String> items) throws IOException {
+  private void parsePairs(Key key, String expected, List<String> items) throws IOException {
     var names = new HashSet<String>();
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
       var name = parser.currentName();
@@ -222,7 +222,7 @@ final class ConfigParser {
     var checked = key.isPath() && text.length() > 2 ? "" + text.charAt(0) + text.charAt(text.length() - 1) : text;
     var problem = checked.chars().mapToObj(c -> Typography.problem((char) c)).flatMap(Optional::stream).findFirst();
     if (problem.isPresent()) {
-      throw new IOException(file.place(line()) + ": the value of \"" + key.name() + "\" has " + problem.get());
+      throw new IOException(file.location(line()) + ": the value of \"" + key.name() + "\" has " + problem.get());
     }
     return text;
   }

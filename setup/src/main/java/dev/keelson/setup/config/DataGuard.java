@@ -36,11 +36,11 @@ public record DataGuard(Path config, Program program, Path data) {
   void beforeStart(boolean isConfigGenerated, boolean joins) {
     boolean needsData = hasFingerprint() ? isMarked() && !joins : isMarked() || isConfigGenerated;
     if (needsData && !hasData()) {
-      throw missing();
+      throw missingDataError();
     }
     try {
       if (hasFingerprint() && hasData()) {
-        update();
+        updateMarker();
       }
     } catch (IOException unwritable) { // a full or read-only root disk must not stop the program
       System.err.println("Failed to record that this machine is set up: " + Causes.of(unwritable));
@@ -48,7 +48,7 @@ public record DataGuard(Path config, Program program, Path data) {
   }
 
   /** Accepts the present state of the directory: if it has no data, the program may create it. */
-  public void update() throws IOException {
+  public void updateMarker() throws IOException {
     if (!hasData()) {
       Files.deleteIfExists(marker(config, program));
     } else if (!isMarked()) {
@@ -62,7 +62,7 @@ public record DataGuard(Path config, Program program, Path data) {
     return isMarked() && !hasData();
   }
 
-  public UserError missing() {
+  public UserError missingDataError() {
     return new UserError("this machine was set up before, but the " + program.command() + "'s data is not in " + data
         + ": mount its disk. If the data is lost, " + (program == Program.AGENT
             ? "run \"keelson rejoin TOKEN@URL\""

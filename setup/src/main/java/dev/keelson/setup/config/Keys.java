@@ -24,8 +24,8 @@ public final class Keys {
   private static final Set<String> COMMA_LISTS = Set.of(
       "initial-cluster", "feature-gates", "cluster-cidr", "service-cluster-ip-range", "eviction-hard", "eviction-soft");
 
-  private static final Map<String, Key> OF_SERVER = read(Program.SERVER);
-  private static final Map<String, Key> OF_AGENT = read(Program.AGENT);
+  private static final Map<String, Key> SERVER_KEYS = read(Program.SERVER);
+  private static final Map<String, Key> AGENT_KEYS = read(Program.AGENT);
 
   private Keys() {}
 
@@ -50,7 +50,7 @@ public final class Keys {
   }
 
   private static Map<String, Key> table(Program program) {
-    return program == Program.SERVER ? OF_SERVER : OF_AGENT;
+    return program == Program.SERVER ? SERVER_KEYS : AGENT_KEYS;
   }
 
   private static Map<String, Key> read(Program program) {

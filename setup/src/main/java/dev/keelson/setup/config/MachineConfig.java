@@ -119,7 +119,7 @@ public final class MachineConfig {
       var items = new ArrayList<>(earlier == null ? List.of() : earlier.items());
       items.addAll(setting.values());
       boolean replacedByDropIn = setting.appends() ? earlier != null && earlier.inDropIn() : isDropIn;
-      values.put(key.get().name(), new Value(key.get(), items, file.source().place(entry.line()), replacedByDropIn));
+      values.put(key.get().name(), new Value(key.get(), items, file.source().location(entry.line()), replacedByDropIn));
     }
   }
 
@@ -199,7 +199,8 @@ public final class MachineConfig {
       }
     } catch (IOException | UserError invalid) {
       var message = String.valueOf(invalid.getMessage());
-      throw new UserError(named(agent, message).map(value -> value.place() + ": ").orElse("") + message, invalid);
+      throw new UserError(valueNamedIn(agent, message).map(value -> value.place() + ": ").orElse("") + message,
+          invalid);
     } catch (ParameterException invalid) {
       throw locate(program, invalid).orElseGet(() -> new UserError(main.source() + ": " + invalid.getMessage()));
     }
@@ -257,10 +258,10 @@ public final class MachineConfig {
   /** Adds file and line to an error, if it names one of these values. */
   static Optional<UserError> locate(Map<String, Value> values, ConfigException invalid) {
     var message = String.valueOf(invalid.getMessage()).replace(". See 'etcd --help'.", "");
-    return named(values, message).map(value -> new UserError(value.place() + ": " + message, invalid));
+    return valueNamedIn(values, message).map(value -> new UserError(value.place() + ": " + message, invalid));
   }
 
-  private static Optional<Value> named(Map<String, Value> values, String message) {
+  private static Optional<Value> valueNamedIn(Map<String, Value> values, String message) {
     return NAMED_FLAG.matcher(message).results().map(flag -> flag.group(1)).filter(values::containsKey).findFirst()
         .map(values::get);
   }

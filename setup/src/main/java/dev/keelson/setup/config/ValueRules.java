@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.value.InvalidValue;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.orchestrator.value.Labels;
 import dev.keelson.orchestrator.value.Names;
-import dev.keelson.orchestrator.value.OptionalPart;
+import dev.keelson.orchestrator.value.OptionalComponent;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +30,10 @@ public final class ValueRules {
       case "advertise-address", "bind-address", "node-ip", "node-external-ip" -> address(item);
       case "cluster-dns" -> item.isEmpty() ? Optional.empty() : address(item);
       case "cluster-cidr", "service-cluster-ip-range" ->
-          unless(IpSyntax.network(item).isEmpty(), "give a range in CIDR notation, such as 10.96.0.0/12");
+          unless(IpSyntax.cidrErrors(item).isEmpty(), "give a range in CIDR notation, such as 10.96.0.0/12");
       case "pod-network" -> unless(ClusterNetwork.Mode.parse(item).isPresent(), "use " + ClusterNetwork.Mode.CHOICES);
-      case "disable" -> unless(item.isEmpty() || OptionalPart.parse(item).isPresent(), "use " + OptionalPart.CHOICES);
+      case "disable" -> unless(item.isEmpty() || OptionalComponent.parse(item).isPresent(),
+          "use " + OptionalComponent.CHOICES);
       case "port", "secure-port" -> unless(isPort(item), "give a port from 1 to " + PORT_MAX);
       case "service-node-port-range" -> unless(isPortRange(item), "give a range of ports, such as 30000-32767");
       case "node-name" -> unless(isNodeName(item),
@@ -46,7 +47,7 @@ public final class ValueRules {
 
   /** The name is also the value of the label kubernetes.io/hostname, which limits its length. */
   public static boolean isNodeName(String name) {
-    return Names.subdomain(name).isEmpty() && Labels.value(name).isEmpty();
+    return Names.subdomainErrors(name).isEmpty() && Labels.valueErrors(name).isEmpty();
   }
 
   private static Optional<String> address(String text) {
@@ -64,7 +65,8 @@ public final class ValueRules {
   }
 
   private static Optional<String> label(String name, String value) {
-    return unless(Labels.key(name).isEmpty() && Labels.value(value).isEmpty(), "a label's name and value have at most"
+    return unless(Labels.keyErrors(name).isEmpty() && Labels.valueErrors(value).isEmpty(),
+        "a label's name and value have at most"
         + " 63 letters, digits, '-', '_' and '.', and the name may have a prefix such as example.com/");
   }
 

@@ -16,7 +16,7 @@ record AddressChange(MachineConfig stored, Request request, Host host) {
 
   /** Returns the configuration with the current address, without writing it. */
   MachineConfig apply() throws IOException {
-    var identity = Identity.in(stored);
+    var identity = Identity.fromConfig(stored);
     if (identity.isEmpty()) {
       return stored;
     }

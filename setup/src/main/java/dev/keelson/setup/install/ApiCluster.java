@@ -56,8 +56,8 @@ import org.jspecify.annotations.Nullable;
 final class ApiCluster implements Cluster, AutoCloseable {
   /** Covers a server that is restarting, or has not yet signed a new token. */
   private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(8);
-  private static final int CONNECT_MILLIS_MAX = 3_000;
-  private static final int HANDSHAKE_MILLIS_MAX = 10_000;
+  private static final int CONNECT_TIMEOUT_MILLIS = 3_000;
+  private static final int HANDSHAKE_TIMEOUT_MILLIS = 10_000;
   private static final List<String> UNREADY_TAINTS = List.of(Taints.NOT_READY, Taints.UNREACHABLE);
 
   private @Nullable ServerRing connection;
@@ -102,7 +102,7 @@ final class ApiCluster implements Cluster, AutoCloseable {
   }
 
   @Override
-  public void moveMember(Verified cluster, String id, List<String> peerUrls) {
+  public void updatePeerUrls(Verified cluster, String id, List<String> peerUrls) {
     try {
       var _ = new ReturningServer(id, peerUrls).send(discovered(cluster));
     } catch (Refusal | Unreachable failed) {
@@ -112,12 +112,13 @@ final class ApiCluster implements Cluster, AutoCloseable {
   }
 
   @Override
-  public Optional<Integer> majority(MachineFiles files) throws IOException, InterruptedException {
+  public Optional<Integer> sizeIfQuorate(MachineFiles files) throws IOException, InterruptedException {
     if (!Files.exists(files.adminKubeconfig())) {
       return Optional.empty();
     }
     try (var servers = allServers(files)) {
-      return servers.ask(ServerView::hasQuorum).view().filter(ServerView::hasQuorum).map(view -> view.members().size());
+      return servers.queryStatus(ServerView::hasQuorum).view().filter(ServerView::hasQuorum)
+          .map(view -> view.members().size());
     }
   }
 
@@ -128,7 +129,8 @@ final class ApiCluster implements Cluster, AutoCloseable {
     }
     var id = files.memberId().orElse("");
     try (var servers = allServers(files)) {
-      return servers.ask(view -> view.serverAheadOf(id).isPresent()).view().flatMap(view -> view.serverAheadOf(id));
+      return servers.queryStatus(view -> view.serverAheadOf(id).isPresent()).view()
+          .flatMap(view -> view.serverAheadOf(id));
     }
   }
 
@@ -139,8 +141,8 @@ final class ApiCluster implements Cluster, AutoCloseable {
     }
     var tls = Kubeconfig.read(files.nodeKubeconfigs().getFirst()).tls();
     try (var socket = (SSLSocket) tls.getSocketFactory().createSocket()) {
-      socket.setSoTimeout(HANDSHAKE_MILLIS_MAX);
-      socket.connect(new InetSocketAddress(node.address(), port), CONNECT_MILLIS_MAX);
+      socket.setSoTimeout(HANDSHAKE_TIMEOUT_MILLIS);
+      socket.connect(new InetSocketAddress(node.address(), port), CONNECT_TIMEOUT_MILLIS);
       socket.startHandshake();
       return List.of(socket.getSession().getPeerPrincipal().getName().split(",", -1))
           .contains("CN=system:node:" + node.name());
@@ -159,7 +161,7 @@ final class ApiCluster implements Cluster, AutoCloseable {
     Predicate<ServerView> isRemote = view -> IpSyntax.parse(URI.create(view.url()).getHost().replaceAll("[\\[\\]]", ""))
         .filter(address -> !address.isLoopbackAddress() && !own.contains(IpSyntax.text(address))).isPresent();
     try (var servers = allServers(files)) {
-      return servers.ask(isRemote).view().filter(isRemote).stream().flatMap(view -> view.members().stream())
+      return servers.queryStatus(isRemote).view().filter(isRemote).stream().flatMap(view -> view.members().stream())
           .anyMatch(member -> member.id().equals(id.get()) && member.responds());
     } catch (IOException | UserError unusable) {
       return false; // The credentials are damaged or outdated, and a rejoin replaces them.
@@ -168,7 +170,7 @@ final class ApiCluster implements Cluster, AutoCloseable {
 
   private static Servers allServers(MachineFiles files) throws IOException {
     return new Target.Server(new Installation(files.serverData(), files.pki(), Optional.empty(),
-        files.adminKubeconfig(), files.agentData())).open(Servers.PATIENT);
+        files.adminKubeconfig(), files.agentData())).open(Servers.LONG_TIMEOUT);
   }
 
   @Override
@@ -178,11 +180,11 @@ final class ApiCluster implements Cluster, AutoCloseable {
     }
     var id = files.memberId().orElse("");
     try (var servers = allServers(files)) {
-      var answer = servers.ask(ServerView::hasQuorum);
-      if (answer.view().isEmpty()) {
-        return Optional.of(String.join("; ", answer.failures()));
+      var response = servers.queryStatus(ServerView::hasQuorum);
+      if (response.view().isEmpty()) {
+        return Optional.of(String.join("; ", response.failures()));
       }
-      return answer.view().get().members().stream().anyMatch(member -> member.id().equals(id) && member.hasStarted())
+      return response.view().get().members().stream().anyMatch(member -> member.id().equals(id) && member.hasStarted())
           ? Optional.empty() : Optional.of("the servers do not reach it as a voting member yet");
     } catch (IOException | UserError failed) {
       return Optional.of(Causes.of(failed));
@@ -272,7 +274,7 @@ final class ApiCluster implements Cluster, AutoCloseable {
   public JoinToken createNodeToken(MachineFiles files, String server) throws IOException {
     var token = JoinToken.forNodes(new SecureRandom());
     new JoinTokens(new RestClient(connect(files)), server, files.serverAuthorities(), SystemTime.CLOCK)
-        .register(token, JoinLines.NODE_TOKEN_LIFETIME);
+        .register(token, JoinInstructions.NODE_TOKEN_LIFETIME);
     return token;
   }
 

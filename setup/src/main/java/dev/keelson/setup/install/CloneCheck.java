@@ -35,7 +35,7 @@ public final class CloneCheck {
   static void refuseClone(MachineLayout layout, Host host, Cluster cluster) throws IOException, InterruptedException {
     var original = original(layout, host, cluster);
     if (original.isPresent()) {
-      throw new UserError(StoredRegistration.cloned(original.get().name(), original.get().address()));
+      throw new UserError(StoredRegistration.cloneMessage(original.get().name(), original.get().address()));
     }
   }
 
@@ -43,7 +43,7 @@ public final class CloneCheck {
       throws IOException, InterruptedException {
     var config = MachineConfig.read(layout);
     var own = host.addresses();
-    var identity = Identity.in(config).filter(configured -> !Identity.isOwn(own, configured.address()));
+    var identity = Identity.fromConfig(config).filter(configured -> !Identity.isOwn(own, configured.address()));
     if (identity.isEmpty()) {
       return identity;
     }

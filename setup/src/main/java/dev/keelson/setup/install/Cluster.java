@@ -32,10 +32,10 @@ interface Cluster {
   boolean lacksMember(Verified cluster, String id);
 
   /** Updates the member's peer URLs. Throws a UserError if the cluster cannot do that. */
-  void moveMember(Verified cluster, String id, List<String> peerUrls);
+  void updatePeerUrls(Verified cluster, String id, List<String> peerUrls);
 
   /** The number of members, if this machine's server or one that it knows has a majority. */
-  Optional<Integer> majority(MachineFiles files) throws IOException, InterruptedException;
+  Optional<Integer> sizeIfQuorate(MachineFiles files) throws IOException, InterruptedException;
 
   /** A server that responds, and has applied writes that this machine's running server has not. */
   Optional<String> serverAhead(MachineFiles files) throws IOException, InterruptedException;
@@ -67,6 +67,6 @@ interface Cluster {
   /** When a token expires; empty if this machine's server does not know it. */
   Optional<Instant> expiry(MachineFiles files, JoinToken token) throws IOException;
 
-  /** Registers a new node token, which is valid for {@link JoinLines#NODE_TOKEN_LIFETIME}. */
+  /** Registers a new node token, which is valid for {@link JoinInstructions#NODE_TOKEN_LIFETIME}. */
   JoinToken createNodeToken(MachineFiles files, String server) throws IOException, InterruptedException;
 }

@@ -79,7 +79,7 @@ final class ConfigPlan {
   private Optional<Setting> flag(Program program, String name, List<String> values, boolean inSection) {
     var current = stored.values(program).get(name);
     var written = stored.inMainFile(program, name);
-    if (current != null && (current.inDropIn() || (written.isPresent() && !isOurs()))) {
+    if (current != null && (current.inDropIn() || (written.isPresent() && !isGenerated()))) {
       if (!(current.inDropIn() ? current.items() : written.orElseThrow().values()).equals(values)) {
         throw new UserError("--" + name + " differs from the value in " + current.place()
             + ": remove the flag, or change that line");
@@ -90,7 +90,7 @@ final class ConfigPlan {
     return Optional.of(new Setting(section, key(program, name), false, values));
   }
 
-  private boolean isOurs() {
+  private boolean isGenerated() {
     return stored.text().startsWith(DataGuard.GENERATED);
   }
 
@@ -102,7 +102,7 @@ final class ConfigPlan {
    */
   MachineConfig complete(MachineConfig config, Identity identity, Map<String, String> clusterSettings,
       List<String> own) {
-    var former = Identity.in(stored).filter(_ -> isOurs())
+    var former = Identity.fromConfig(stored).filter(_ -> isGenerated())
         .map(before -> derived(stored, before, Map.of(), peerUrl(before, own))).orElse(List.of());
     var peer = chosen(config, "initial-advertise-peer-urls").or(() -> chosen(config, "listen-peer-urls"))
         .map(urls -> withoutWildcard(urls, identity)).orElse(peerUrl(identity, own));
@@ -146,7 +146,7 @@ final class ConfigPlan {
   /** A peer URL that the user has chosen, as opposed to one that an earlier run has derived. */
   private Optional<String> chosen(MachineConfig config, String name) {
     return config.server(name)
-        .filter(_ -> request.flags().containsKey(name) || !isOurs() || stored.inMainFile(SERVER, name).isEmpty());
+        .filter(_ -> request.flags().containsKey(name) || !isGenerated() || stored.inMainFile(SERVER, name).isEmpty());
   }
 
   /** Behind NAT, the advertised address cannot be listened on. */

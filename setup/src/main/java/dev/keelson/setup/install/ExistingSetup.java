@@ -2,7 +2,7 @@ package dev.keelson.setup.install;
 
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.pki.Kubeconfig;
-import dev.keelson.setup.check.Needs;
+import dev.keelson.setup.check.MachineProfile;
 import dev.keelson.setup.config.Keys;
 import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.config.Program;
@@ -23,7 +23,7 @@ final class ExistingSetup {
       List.of("name", "advertise-address", "initial-advertise-peer-urls", "wal-dir");
   /** The address ranges, with their defaults. They cannot change, because nodes and services have addresses in them. */
   private static final Map<String, String> FIXED_FOR_CLUSTER = Map.of(
-      "cluster-cidr", Needs.DEFAULT_POD_RANGE, ConfigPlan.SERVICE_RANGE, Checks.DEFAULT_SERVICE_RANGE);
+      "cluster-cidr", MachineProfile.DEFAULT_POD_RANGE, ConfigPlan.SERVICE_RANGE, PlanChecks.DEFAULT_SERVICE_RANGE);
 
   private final MachineLayout layout;
   private final MachineConfig config;
@@ -51,7 +51,7 @@ final class ExistingSetup {
     // Scripts rerun init, so a rerun after a loss of the data must not create a new cluster.
     var guard = files.guard(layout, Program.SERVER);
     if (role != Role.JOINING_SERVER && role.isNode() && config.agent(Keys.JOIN).isPresent() && guard.isLost()) {
-      throw guard.missing();
+      throw guard.missingDataError();
     }
     if (role == Role.FIRST_SERVER && action == Action.SET_UP && hasJoined()) {
       throw new UserError("this machine has joined a cluster, or is configured to: to finish that, run \"keelson join"
@@ -119,8 +119,8 @@ final class ExistingSetup {
       config.server(key).ifPresent(before -> checkEqual(key, before, planned.server(key).orElse("")));
     }
     if (joinedName.isPresent() && role == Role.FIRST_SERVER) {
-      FIXED_FOR_CLUSTER.forEach((key, usual) ->
-          checkEqual(key, config.server(key).orElse(usual), planned.server(key).orElse(usual)));
+      FIXED_FOR_CLUSTER.forEach((key, defaultRange) ->
+          checkEqual(key, config.server(key).orElse(defaultRange), planned.server(key).orElse(defaultRange)));
     }
   }
 

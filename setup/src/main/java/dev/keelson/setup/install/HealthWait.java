@@ -24,7 +24,7 @@ public final class HealthWait implements Callable<Integer> {
   public static final String NAME = "await-healthy";
 
   /** Short, because the script checks for a crash loop between two calls. */
-  private static final Duration WAIT_MAX = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Duration POLL = Duration.ofMillis(500);
 
   @Parameters(index = "0", paramLabel = "SINCE", description = "Time of the restart, in seconds since 1970.")
@@ -38,7 +38,7 @@ public final class HealthWait implements Callable<Integer> {
     var config = MachineConfig.read(MachineLayout.SYSTEM);
     var reason = new AtomicReference<>("");
     try (var cluster = new ApiCluster()) {
-      boolean healthy = Wait.atMost(WAIT_MAX).every(POLL).until(() -> {
+      boolean healthy = Wait.atMost(TIMEOUT).every(POLL).until(() -> {
         var pending = pending(cluster, config);
         pending.ifPresent(reason::set);
         return pending.isEmpty();

@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 record Identity(String name, String address, String advertised) {
   /** Returns the configured identity; empty unless the configuration has a name and an address. */
-  static Optional<Identity> in(MachineConfig config) {
+  static Optional<Identity> fromConfig(MachineConfig config) {
     return config.agent("node-name").flatMap(name -> nodeIp(config)
         .map(address -> new Identity(name, address, config.server("advertise-address").orElse(address))));
   }

@@ -3,8 +3,8 @@ package dev.keelson.setup.install;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.orchestrator.object.ClusterNetwork;
-import dev.keelson.orchestrator.value.OptionalPart;
-import dev.keelson.setup.check.Needs;
+import dev.keelson.orchestrator.value.OptionalComponent;
+import dev.keelson.setup.check.MachineProfile;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -41,12 +41,12 @@ public final class InitCommand implements Callable<Integer> {
   @Nullable String virtualAddress;
 
   @Option(names = "--cluster-cidr", paramLabel = "CIDR",
-      description = "IP address range for pods (default: " + Needs.DEFAULT_POD_RANGE + ").")
+      description = "IP address range for pods (default: " + MachineProfile.DEFAULT_POD_RANGE + ").")
   List<String> podRanges = List.of();
 
   @Option(names = "--" + ConfigPlan.SERVICE_RANGE, paramLabel = "CIDR",
       description = "IP address range for services; cluster DNS gets the tenth address (default: "
-          + Checks.DEFAULT_SERVICE_RANGE + ").")
+          + PlanChecks.DEFAULT_SERVICE_RANGE + ").")
   List<String> serviceRanges = List.of();
 
   @Option(names = "--pod-network", paramLabel = "MODE",
@@ -63,7 +63,8 @@ public final class InitCommand implements Callable<Integer> {
   boolean disableKubeProxy;
 
   @Option(names = "--disable", paramLabel = "PART",
-      description = "Built-in parts to turn off, separated by commas: " + OptionalPart.CHOICES + " (default: none).")
+      description = "Built-in parts to turn off, separated by commas: " + OptionalComponent.CHOICES
+      + " (default: none).")
   List<String> disabled = List.of();
 
   @Option(names = "--failover", paramLabel = "MODE",

@@ -12,7 +12,7 @@ import dev.keelson.setup.check.Check;
 import dev.keelson.setup.check.Finding;
 import dev.keelson.setup.check.Findings;
 import dev.keelson.setup.check.MachineChecks;
-import dev.keelson.setup.check.Needs;
+import dev.keelson.setup.check.MachineProfile;
 import dev.keelson.setup.config.Keys;
 import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.config.Program;
@@ -55,19 +55,20 @@ final class Inspection {
   }
 
   /** @param target {@code TOKEN@URL} or {@code URL} */
-  Findings run(Optional<Needs.Use> named, Optional<String> target, Map<String, List<String>> flags)
+  Findings run(Optional<MachineProfile.MachineRole> named, Optional<String> target, Map<String, List<String>> flags)
       throws IOException, InterruptedException {
     var given = target.map(Inspection::urls).orElse(List.of());
     var empty = MachineConfig.empty(layout);
     var stored = attempt(Check.CONFIGURATION, () -> MachineConfig.read(layout)).orElse(empty);
     var configured = configured(MachineFiles.of(layout, stored));
-    var use = named.orElse(stored.isWitness() ? Needs.Use.WITNESS
-        : configured.contains(Program.SERVER) ? Needs.Use.SERVER
-        : target.isPresent() || !configured.isEmpty() ? Needs.Use.NODE : Needs.Use.UNDECIDED);
+    var use = named.orElse(stored.isWitness() ? MachineProfile.MachineRole.WITNESS
+        : configured.contains(Program.SERVER) ? MachineProfile.MachineRole.SERVER
+        : target.isPresent() || !configured.isEmpty() ? MachineProfile.MachineRole.NODE
+        : MachineProfile.MachineRole.UNDECIDED);
     boolean joins = stored.server(Keys.JOIN).isPresent()
         || (target.isPresent() && !configured.contains(Program.SERVER));
-    var role = use == Needs.Use.NODE ? Role.NODE : use == Needs.Use.WITNESS ? Role.WITNESS
-        : joins ? Role.JOINING_SERVER : Role.FIRST_SERVER;
+    var role = use == MachineProfile.MachineRole.NODE ? Role.NODE : use == MachineProfile.MachineRole.WITNESS
+        ? Role.WITNESS : joins ? Role.JOINING_SERVER : Role.FIRST_SERVER;
     var request = new Request(
         Action.SET_UP, role, target.filter(text -> text.contains("@")), flags, Duration.ZERO, Set.of());
     var editor = new ConfigPlan(layout, request, stored);
@@ -80,12 +81,12 @@ final class Inspection {
     var identity = attempt(Check.ADDRESS, () -> Identity.choose(request, valid.isPresent() ? stored : empty, host,
         host.isRoot() ? files.joinedName() : Optional.empty(), given.stream().findFirst()));
     identity.ifPresent(own -> findings.add(Check.ADDRESS.ok("node " + own.name() + ", address " + own.address()
-        + (use == Needs.Use.UNDECIDED ? "" : ", as " + use.name().toLowerCase(Locale.ROOT)))));
+        + (use == MachineProfile.MachineRole.UNDECIDED ? "" : ", as " + use.name().toLowerCase(Locale.ROOT)))));
     var config = identity.isEmpty() || valid.isEmpty() ? flagged : attempt(Check.CONFIGURATION, () -> {
       var complete = editor.complete(flagged, identity.get(), shared, host.addresses());
       var plan = new Plan(Action.SET_UP, role, identity.get(), stored, complete, files, joined, Optional.empty(),
           Optional.empty());
-      for (var problem : new Checks(layout, host, cluster, plan).problems()) {
+      for (var problem : new PlanChecks(layout, host, cluster, plan).problems()) {
         findings.add(finding(problem.check(), problem.message()));
       }
       return complete;
@@ -96,8 +97,9 @@ final class Inspection {
     }
     var members = joined.isPresent() ? cluster.servers(joined.get())
         : given.isEmpty() ? ownServers(files) : List.<String>of();
-    findings.addAll(new MachineChecks(layout, host, systemd).run(new Needs(use, config, shared, files.data(role),
-        configured, identity.map(Identity::address), new Needs.Peers(given, members, false))));
+    findings.addAll(new MachineChecks(layout, host, systemd)
+        .run(new MachineProfile(use, config, shared, files.data(role),
+        configured, identity.map(Identity::address), new MachineProfile.Peers(given, members, false))));
     return new Findings(findings);
   }
 
@@ -105,7 +107,7 @@ final class Inspection {
   private static List<String> urls(String target) {
     try {
       return target.contains("@") || !target.contains("://") ? JoinTicket.parse(target).servers()
-          : Arrays.stream(target.split(",", -1)).map(url -> JoinTicket.server(url.strip())).toList();
+          : Arrays.stream(target.split(",", -1)).map(url -> JoinTicket.parseServerUrl(url.strip())).toList();
     } catch (IllegalArgumentException malformed) {
       throw new UserError(target.contains("@") ? String.valueOf(malformed.getMessage())
           : "give the cluster as https://SERVER:6443 or TOKEN@https://SERVER:6443", malformed);

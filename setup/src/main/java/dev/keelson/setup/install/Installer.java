@@ -8,7 +8,7 @@ import dev.keelson.orchestrator.pki.SharedKeyFiles;
 import dev.keelson.serving.log.Logs;
 import dev.keelson.setup.check.Findings;
 import dev.keelson.setup.check.MachineChecks;
-import dev.keelson.setup.check.Needs;
+import dev.keelson.setup.check.MachineProfile;
 import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.config.Program;
 import dev.keelson.setup.machine.MachineLayout;
@@ -73,7 +73,7 @@ final class Installer {
   void rejoin(Request request) throws IOException, InterruptedException {
     try (var _ = lock()) {
       var stored = MachineConfig.read(layout);
-      if (Identity.in(stored).isEmpty()) {
+      if (Identity.fromConfig(stored).isEmpty()) {
         throw new UserError("this machine has not been set up by \"keelson init\" or \"keelson join\": run \"keelson"
             + " join TOKEN@URL\"");
       }
@@ -81,20 +81,20 @@ final class Installer {
       var files = MachineFiles.of(layout, stored);
       var planner = new Planner(layout, host, cluster, progress);
       if (stored.isWitness() || request.role() == Role.WITNESS) {
-        var own = request.role() == Role.NODE ? request.as(Role.WITNESS) : request;
+        var own = request.role() == Role.NODE ? request.withRole(Role.WITNESS) : request;
         if (own.ticket().isEmpty() && !new AddressChange(stored, own, host).apply().text().equals(stored.text())) {
           throw new UserError("the servers must learn this witness's new address: give the value that \"keelson token"
               + " --as=server\" prints on one of them");
         }
         install(planner.plan(own), own);
       } else if (!files.isServer() || request.ticket().isPresent()) {
-        var own = files.isServer() ? request.as(Role.JOINING_SERVER) : request;
+        var own = files.isServer() ? request.withRole(Role.JOINING_SERVER) : request;
         install(planner.plan(own), own);
       } else if (new AddressChange(stored, request, host).apply().text().equals(stored.text())) {
-        var own = request.as(files.hasMember() ? Role.FIRST_SERVER : Role.JOINING_SERVER);
+        var own = request.withRole(files.hasMember() ? Role.FIRST_SERVER : Role.JOINING_SERVER);
         install(planner.plan(own), own);
       } else {
-        restoring(request.as(Role.FIRST_SERVER), own -> own.fromOwnData(false));
+        runRestore(request.withRole(Role.FIRST_SERVER), own -> own.fromOwnData(false));
       }
     }
   }
@@ -110,13 +110,13 @@ final class Installer {
         throw new UserError("this machine is a witness, which serves no API: restore on a server; to use this machine's"
             + " data there, run \"keelson backup save\" here");
       }
-      restoring(request, source);
+      runRestore(request, source);
     }
   }
 
-  private void restoring(Request request, RestoreSource source) throws IOException, InterruptedException {
+  private void runRestore(Request request, RestoreSource source) throws IOException, InterruptedException {
     try (var planner = new RestorePlanner(layout, cluster, progress, request)) {
-      install(source.plan(planner), request, planner::catchUp);
+      install(source.plan(planner), request, planner::recopyAfterStop);
     }
   }
 
@@ -146,30 +146,31 @@ final class Installer {
           + " the command again");
     }
     if (plan.action() == Action.REJOIN && plan.role().isServer() && plan.keepsMember() && plan.cluster().isPresent()) {
-      cluster.moveMember(plan.cluster().get(), plan.files().memberId().orElse(""), plan.peerUrls());
+      cluster.updatePeerUrls(plan.cluster().get(), plan.files().memberId().orElse(""), plan.peerUrls());
     }
     if (systemd.isRunning()) {
       start(plan, request, whenStopped);
     } else {
-      prepare(plan);
+      writeWithoutSystemd(plan);
     }
   }
 
   private boolean isRunByHand(Plan plan) {
-    return (plan.role().isServer() && host.listener(plan.apiListener()).isPresent())
-        || !Installation.holders(plan.files().serverData().resolve("member/lock")).isEmpty()
-        || !Installation.holders(plan.files().agentData().resolve("lock")).isEmpty();
+    return (plan.role().isServer() && host.portOwner(plan.apiListener()).isPresent())
+        || !Installation.lockHolders(plan.files().serverData().resolve("member/lock")).isEmpty()
+        || !Installation.lockHolders(plan.files().agentData().resolve("lock")).isEmpty();
   }
 
   private void check(Plan plan, Request request) throws IOException, InterruptedException {
-    var all = new ArrayList<>(new Checks(layout, host, cluster, plan).problems());
+    var all = new ArrayList<>(new PlanChecks(layout, host, cluster, plan).problems());
     var configured = plan.role().programs().stream()
         .filter(program -> Files.exists(plan.files().fingerprint(program))).collect(Collectors.toSet());
-    var peers = plan.cluster().map(joined -> new Needs.Peers(List.of(joined.server()), cluster.servers(joined), true));
-    all.addAll(new MachineChecks(layout, host, systemd).run(new Needs(
+    var peers = plan.cluster()
+        .map(joined -> new MachineProfile.Peers(List.of(joined.server()), cluster.servers(joined), true));
+    all.addAll(new MachineChecks(layout, host, systemd).run(new MachineProfile(
         plan.role().use(), plan.config(),
         plan.cluster().map(Cluster.Verified::settings).orElse(Map.of()), plan.files().data(plan.role()), configured,
-        Optional.of(plan.identity().address()), peers.orElse(Needs.Peers.NONE))));
+        Optional.of(plan.identity().address()), peers.orElse(MachineProfile.Peers.NONE))));
     var findings = new Findings(all).ignoring(request.ignored());
     findings.warnings().forEach(progress::step);
     findings.requireNoErrors(plan.command());
@@ -197,8 +198,8 @@ final class Installer {
   }
 
   /** Writes the files, and prints the commands with which the user starts the programs. */
-  private void prepare(Plan plan) throws IOException, InterruptedException {
-    boolean serverRuns = plan.role().isServer() && host.listener(plan.apiListener()).isPresent();
+  private void writeWithoutSystemd(Plan plan) throws IOException, InterruptedException {
+    boolean serverRuns = plan.role().isServer() && host.portOwner(plan.apiListener()).isPresent();
     replaceAndWrite(plan, !serverRuns);
     progress.print("\nsystemd is not running, so nothing was started. Unless already running with these settings, run "
         + (plan.role().programs().size() > 1 ? "both commands, each in its own terminal or"
@@ -232,7 +233,7 @@ final class Installer {
     }
     if (plan.role() == Role.FIRST_SERVER) {
       createPrivate(files.pki());
-      new JoinLines(plan, host, cluster).writeTokens(withNodeToken);
+      new JoinInstructions(plan, host, cluster).writeTokens(withNodeToken);
       writeEncryptionKey(plan);
     }
     if (plan.config().text().equals(plan.stored().text())) {
@@ -252,7 +253,7 @@ final class Installer {
 
   private void updateGuards(Plan plan) throws IOException {
     for (var program : plan.role().programs()) {
-      plan.files().guard(layout, program).update();
+      plan.files().guard(layout, program).updateMarker();
     }
   }
 
@@ -314,7 +315,7 @@ final class Installer {
           + " run \"keelson remove NAME\".");
     }
     if (plan.role() == Role.FIRST_SERVER) {
-      var lines = new JoinLines(plan, host, cluster);
+      var lines = new JoinInstructions(plan, host, cluster);
       progress.print("\n" + (serverRuns ? lines.current() : lines.beforeStart()).stripTrailing());
     }
   }

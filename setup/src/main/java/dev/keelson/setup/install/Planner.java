@@ -47,8 +47,9 @@ final class Planner {
     new ExistingSetup(layout, config).checkRole(role, request.action()); // a flag may name another directory with data
 
     var ticket = role == Role.FIRST_SERVER ? Optional.<JoinTicket>empty() : Optional.of(ticket(request, config));
-    var joined = ticket.isEmpty() ? Optional.<Cluster.Verified>empty() : contact(request, ticket.get(), stored, files);
-    var outdated = joined.isEmpty() ? Set.<Part>of() : outdated(request, joined.get(), config, files);
+    var joined = ticket.isEmpty() ? Optional.<Cluster.Verified>empty()
+        : verifyTicket(request, ticket.get(), stored, files);
+    var outdated = joined.isEmpty() ? Set.<Part>of() : outdatedParts(request, joined.get(), config, files);
     boolean joinsAgain = outdated.contains(Part.MEMBER);
 
     var identity = Identity.choose(request, stored, host, files.joinedName(), joined.map(Cluster.Verified::server));
@@ -74,7 +75,7 @@ final class Planner {
   }
 
   /** Verifies the ticket; empty for a repeated join, which must work with an expired token or a lost server. */
-  private Optional<Cluster.Verified> contact(Request request, JoinTicket ticket, MachineConfig stored,
+  private Optional<Cluster.Verified> verifyTicket(Request request, JoinTicket ticket, MachineConfig stored,
       MachineFiles files) throws IOException, InterruptedException {
     boolean isRepeated = isConfigured(request.role(), ticket, stored) && hasJoined(request.role(), files)
         && (request.action() == Action.SET_UP || request.ticket().isEmpty());
@@ -96,7 +97,7 @@ final class Planner {
   }
 
   /** Returns the parts of this machine that the cluster no longer accepts. Refuses a machine of another cluster. */
-  private Set<Part> outdated(Request request, Cluster.Verified joined, MachineConfig config, MachineFiles files)
+  private Set<Part> outdatedParts(Request request, Cluster.Verified joined, MachineConfig config, MachineFiles files)
       throws IOException {
     var existing = new ExistingSetup(layout, config);
     boolean isServer = request.role().isServer();
@@ -171,9 +172,9 @@ final class Planner {
     try {
       ticket = JoinTicket.parse(text);
     } catch (IllegalArgumentException malformed) {
-      var place = Optional.ofNullable(config.values(ticketReader(request.role())).get(Keys.JOIN))
+      var location = Optional.ofNullable(config.values(ticketReader(request.role())).get(Keys.JOIN))
           .filter(_ -> request.ticket().isEmpty()).map(value -> value.place() + ": ").orElse("");
-      throw new UserError(place + malformed.getMessage(), malformed);
+      throw new UserError(location + malformed.getMessage(), malformed);
     }
     var token = ticket.token();
     if (request.role().isServer() && !token.isForServers()) {

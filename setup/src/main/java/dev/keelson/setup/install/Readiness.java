@@ -58,7 +58,7 @@ final class Readiness {
       }
       progress.step(plan.role() == Role.FIRST_SERVER ? "The server is ready"
           : "The server is ready, and is a voting member");
-      units.forgetFailures(Program.AGENT); // it may have given up on a server that was slow to start
+      units.resetFailureCount(Program.AGENT); // it may have given up on a server that was slow to start
     }
     var needsNetwork = new AtomicBoolean();
     await("node " + name, plan.role().programs(), () -> {
@@ -116,6 +116,6 @@ final class Readiness {
   }
 
   private String explain(String reason, Program program, Instant since) throws InterruptedException {
-    return reason + units.lastWarning(program, since).map(complaint -> " (logged: " + complaint + ")").orElse("");
+    return reason + units.lastWarning(program, since).map(warning -> " (logged: " + warning + ")").orElse("");
   }
 }

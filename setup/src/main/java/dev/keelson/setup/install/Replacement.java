@@ -67,7 +67,7 @@ record Replacement(Set<Part> parts, Contents backup, Optional<String> source) {
       staging.begin(source.get());
     }
     var aside = files.hasMember() || Files.exists(files.pki().resolve("ca.crt"))
-        ? Optional.of(keepCopies(layout, files, name)) : Optional.<Path>empty();
+        ? Optional.of(backUpKeys(layout, files, name)) : Optional.<Path>empty();
     if (parts.contains(Part.KEYS)) {
       replaceKeys(files);
       if (source.isPresent()) { // the next run may need it to open the backup
@@ -101,7 +101,7 @@ record Replacement(Set<Part> parts, Contents backup, Optional<String> source) {
   }
 
   /** Copies the keys and the configuration. Their directories may be on other disks, or hold the operator's files. */
-  private static Path keepCopies(MachineLayout layout, MachineFiles files, String name) throws IOException {
+  private static Path backUpKeys(MachineLayout layout, MachineFiles files, String name) throws IOException {
     var aside = create(files.serverData(), name);
     for (var key : keyFiles()) {
       copy(files.pki().resolve(key), aside.resolve("pki").resolve(key));

@@ -18,7 +18,7 @@ import java.util.Set;
 record Request(Action action, Role role, Optional<String> ticket, Map<String, List<String>> flags, Duration timeout,
     Set<Check> ignored) {
 
-  Request as(Role other) {
+  Request withRole(Role other) {
     return new Request(action, other, ticket, flags, timeout, ignored);
   }
 

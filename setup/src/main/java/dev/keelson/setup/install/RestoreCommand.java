@@ -86,17 +86,18 @@ public final class RestoreCommand implements Callable<Integer> {
     Installer.onThisMachine(out, this::run);
     out.println();
     if (restored != null && restored.lacksVolumes()) {
-      out.println("The backup is incomplete: " + Manifest.LACK + ".");
+      out.println("The backup is incomplete: " + Manifest.LACKS_VOLUMES_TEXT + ".");
     }
     if (restored != null && new Systemctl().isRunning()) {
-      ServerVolumes.note(restored, out::println);
+      ServerVolumes.recordBackup(restored, out::println);
     }
     // After the loss of the majority, the other machines may come back, with data that is newer than any backup.
     if (noVolumes || restored == null || !new Systemctl().isRunning()) {
       out.println("To restore the local volumes of lost machines, run \"keelson volumes restore --missing\".");
     } else {
       var base = SetupFlags.keys(spec).getOrDefault(REPOSITORY, List.of()).stream().findFirst();
-      ServerVolumes.restoreMissing(restored, s3, base.map(new VolumeFlags.Base()::convert), allowsOlder, out::println);
+      ServerVolumes.restoreMissing(restored, s3, base.map(new VolumeFlags.LocationConverter()::convert), allowsOlder,
+          out::println);
     }
     return 0;
   }
@@ -114,8 +115,8 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     var request = flags.request(requireNonNull(spec), Action.RESTORE, Role.FIRST_SERVER, Optional.empty());
     // These flags are settings too, and a server refuses them without a bucket for its own backups.
-    boolean onlyDownloads = file != null && S3Url.isOne(file) && request.flag("backup-s3-url").isEmpty()
-        && request.flag(REPOSITORY).filter(S3Url::isOne).isEmpty();
+    boolean onlyDownloads = file != null && S3Url.isS3Url(file) && request.flag("backup-s3-url").isEmpty()
+        && request.flag(REPOSITORY).filter(S3Url::isS3Url).isEmpty();
     installer.restore(onlyDownloads ? request.without("backup-s3-") : request, this::plan);
   }
 
@@ -139,6 +140,6 @@ public final class RestoreCommand implements Callable<Integer> {
     var own = backup.manifest().needsPassphrase()
         ? planner.backupSettings().passphrase().filter(Files::exists).map(BackupSecret::ofPassphraseFile)
         : planner.serverToken().map(BackupSecret::ofToken);
-    return own.orElseThrow(backup::needsItsSecret);
+    return own.orElseThrow(backup::wrongSecretError);
   }
 }

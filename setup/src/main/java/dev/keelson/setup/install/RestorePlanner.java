@@ -80,12 +80,12 @@ final class RestorePlanner implements AutoCloseable {
   }
 
   ScheduleFlags backupSettings() {
-    return ScheduleFlags.among(own.flags(Program.SERVER));
+    return ScheduleFlags.parseFrom(own.flags(Program.SERVER));
   }
 
   /** Opens a backup. A download goes to an unlinked file on the data disk, which needs room for the store anyway. */
   BackupFile open(String location, S3Flags s3) throws IOException {
-    if (S3Url.isOne(location)) {
+    if (S3Url.isS3Url(location)) {
       s3.check();
       progress.step("Downloading " + S3Url.parse(location));
       Installer.createPrivate(files.serverData());
@@ -101,10 +101,11 @@ final class RestorePlanner implements AutoCloseable {
    * Plans the restore of a backup.
    *
    * @param replacesCluster whether the machine may belong to another cluster than the backup
-   * @param anywhere whether the backup may create files outside Keelson's directories
+   * @param allowsOutside whether the backup may create files outside Keelson's directories
    */
-  Plan fromBackup(BackupFile file, BackupSecret secret, boolean replacesCluster, boolean anywhere) throws IOException {
-    if (staging.begun().filter(String::isEmpty).isPresent()) {
+  Plan fromBackup(BackupFile file, BackupSecret secret, boolean replacesCluster, boolean allowsOutside)
+      throws IOException {
+    if (staging.unfinishedSource().filter(String::isEmpty).isPresent()) {
       throw new UserError("a restore was interrupted: finish it with \"keelson restore\" first");
     }
     var backup = file.unlock(secret);
@@ -122,7 +123,7 @@ final class RestorePlanner implements AutoCloseable {
         keys.getOrDefault(Replacement.NAMES_FILE, isForeign ? "" : ownNames()));
     var token = JoinToken.parse(keys.getOrDefault(JoinToken.SERVER_FILE, "").strip()).or(secret::token);
     var chosen = new ConfigPlan(layout, request, own).withFlags();
-    var contents = new RestoredFiles(layout, files.pki(), chosen, anywhere).select(
+    var contents = new RestoredFiles(layout, files.pki(), chosen, allowsOutside).select(
         backup.contents(), new ConfigPlan(layout, request, config).withFlags(),
         new RestoredCluster(staging.directory()).sharedValues(), progress);
     var plan = plan(config, token,
@@ -132,7 +133,7 @@ final class RestorePlanner implements AutoCloseable {
       progress.step("The backup's server token becomes valid again; if it has leaked, run \"keelson token --as=server"
           + " --rotate\" after the restore");
     }
-    return found(plan);
+    return startNewCluster(plan);
   }
 
   /** Whether the backup is of another cluster. After a CA rotation, this machine's Node shows that it is not. */
@@ -155,7 +156,7 @@ final class RestorePlanner implements AutoCloseable {
   Plan fromOwnData(boolean allowsOlder) throws IOException, InterruptedException {
     var config = RestoredConfig.withNames(new RestoredConfig(own, request).withoutJoin(), ownNames());
     var replacement = Replacement.of(Set.of(Part.MEMBER, Part.NODE_CREDENTIALS), Optional.of(""));
-    var interrupted = staging.begun();
+    var interrupted = staging.unfinishedSource();
     if (interrupted.filter(backup -> !backup.isEmpty()).isPresent()) {
       throw new UserError("the restore of " + interrupted.get() + " was interrupted: run it again, with that file");
     }
@@ -186,15 +187,15 @@ final class RestorePlanner implements AutoCloseable {
           + " --as=server\" prints on one of them, or, if the majority is lost, run \"keelson restore\"");
     }
     sourceTakesWrites = request.action() == Action.REJOIN;
-    return found(plan(config, serverToken(), Optional.of(replacement)));
+    return startNewCluster(plan(config, serverToken(), Optional.of(replacement)));
   }
 
   /** Copies the data again after the stop, because a cluster's only server acknowledges writes until it is stopped. */
-  void catchUp(Plan plan) throws IOException {
+  void recopyAfterStop(Plan plan) throws IOException {
     if (sourceTakesWrites) {
       progress.step("Copying this server's data again, with its last writes");
       copyOwnData();
-      var _ = found(plan);
+      var _ = startNewCluster(plan);
     }
   }
 
@@ -211,8 +212,8 @@ final class RestorePlanner implements AutoCloseable {
       return true;
     }
     progress.step("Checking that the majority is lost");
-    var members = cluster.majority(files);
-    if (members.isPresent() && !(members.get() == 1 && member.isFounded())) {
+    var members = cluster.sizeIfQuorate(files);
+    if (members.isPresent() && !(members.get() == 1 && member.isBootstrapped())) {
       throw new UserError("the cluster still has its majority, so there is nothing to recover: replace a lost server"
           + " with \"keelson remove\" and \"keelson join\", or name a backup to go back to it");
     }
@@ -235,8 +236,9 @@ final class RestorePlanner implements AutoCloseable {
         Optional.empty(), Optional.of(token), replacement);
   }
 
-  private Plan found(Plan plan) throws IOException {
-    build(() -> new RestoredCluster(staging.directory()).found(plan.peerUrls(), files.serverData(), host.now()));
+  private Plan startNewCluster(Plan plan) throws IOException {
+    build(() -> new RestoredCluster(staging.directory())
+        .startNewCluster(plan.peerUrls(), files.serverData(), host.now()));
     return plan;
   }
 
@@ -277,7 +279,7 @@ final class RestorePlanner implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    if (staging.begun().isEmpty()) {
+    if (staging.unfinishedSource().isEmpty()) {
       staging.clear();
       if (!hadDirectory && OwnedFiles.entries(files.serverData()).isEmpty()) {
         Files.deleteIfExists(files.serverData());

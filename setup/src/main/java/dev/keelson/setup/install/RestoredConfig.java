@@ -29,12 +29,12 @@ import java.util.regex.Pattern;
  * @param own the machine's configuration
  */
 record RestoredConfig(MachineConfig own, Request request) {
-  private static final Pattern OF_MACHINE = Pattern.compile("join|name|node-name|node-ip|provider-id|write-kubeconfig"
+  private static final Pattern MACHINE_KEYS = Pattern.compile("join|name|node-name|node-ip|provider-id|write-kubeconfig"
       + "|(advertise|bind|healthz-bind)-address|(data|wal|cert)-dir|(listen|advertise)-.*-urls|initial-.*|discovery.*"
       + "|node-external-ip|witness|force-new-cluster|replace-cluster-.*");
 
   /** The agent settings that are the same in the whole cluster. All others belong to the machine. */
-  private static final Set<String> OF_ALL_AGENTS = Set.of("cluster-dns", "cluster-domain");
+  private static final Set<String> SHARED_AGENT_KEYS = Set.of("cluster-dns", "cluster-domain");
 
   private static final String MAIN = "config.yaml";
   private static final String NAMES = "tls-san";
@@ -65,7 +65,7 @@ record RestoredConfig(MachineConfig own, Request request) {
         config = written.isPresent() && isShared(program, value) ? config.without(written.get()) : config;
       }
       for (var value : saved.values(program).values()) {
-        if (isShared(program, value) || (Identity.in(own).isEmpty() && isPortable(value))) {
+        if (isShared(program, value) || (Identity.fromConfig(own).isEmpty() && isPortable(value))) {
           var section = config.inMainFile(program, value.key().name()).map(Setting::section)
               .orElse(Optional.of(program));
           settings.add(new Setting(section, value.key(), false, value.items().stream()
@@ -78,11 +78,11 @@ record RestoredConfig(MachineConfig own, Request request) {
   }
 
   private boolean isPortable(Value value) {
-    return !OF_MACHINE.matcher(value.key().name()).matches() && !request.flags().containsKey(value.key().name());
+    return !MACHINE_KEYS.matcher(value.key().name()).matches() && !request.flags().containsKey(value.key().name());
   }
 
   private boolean isShared(Program program, Value value) {
-    return isPortable(value) && (program == Program.SERVER || OF_ALL_AGENTS.contains(value.key().name()));
+    return isPortable(value) && (program == Program.SERVER || SHARED_AGENT_KEYS.contains(value.key().name()));
   }
 
   /** Sets tls-san from the names file, the only place where a joined server has the names that it inherited. */

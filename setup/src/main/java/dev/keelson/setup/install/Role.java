@@ -1,6 +1,6 @@
 package dev.keelson.setup.install;
 
-import dev.keelson.setup.check.Needs;
+import dev.keelson.setup.check.MachineProfile;
 import dev.keelson.setup.config.Program;
 import java.util.List;
 
@@ -29,8 +29,9 @@ enum Role {
     };
   }
 
-  Needs.Use use() {
-    return this == WITNESS ? Needs.Use.WITNESS : isServer() ? Needs.Use.SERVER : Needs.Use.NODE;
+  MachineProfile.MachineRole use() {
+    return this == WITNESS ? MachineProfile.MachineRole.WITNESS : isServer() ? MachineProfile.MachineRole.SERVER
+        : MachineProfile.MachineRole.NODE;
   }
 
   String command() {

@@ -105,7 +105,7 @@ final class SetupFlags {
   }
 
   Request request(CommandSpec command, Action action, Role role, Optional<String> ticket) {
-    var limit = GoDuration.find(timeout).filter(Duration::isPositive).orElseThrow(() -> new UserError(
+    var limit = GoDuration.tryParse(timeout).filter(Duration::isPositive).orElseThrow(() -> new UserError(
         "invalid value " + GoQuote.quote(timeout) + " for --timeout: give a duration such as 90s or 20m"));
     return new Request(action, role, ticket, keys(command), limit, Check.ignored(ignored));
   }

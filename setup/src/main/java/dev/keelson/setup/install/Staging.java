@@ -26,13 +26,13 @@ record Staging(Path serverData) {
   }
 
   /** Returns the argument of {@link #begin} while a replacement is unfinished. */
-  Optional<String> begun() throws IOException {
+  Optional<String> unfinishedSource() throws IOException {
     return Files.exists(source()) ? Optional.of(Files.readString(source())) : Optional.empty();
   }
 
   /** Deletes the new member, and keeps the record of {@link #begin}. */
   void clear() throws IOException {
-    StoreDirectory.delete(begun().isPresent() ? member() : directory());
+    StoreDirectory.delete(unfinishedSource().isPresent() ? member() : directory());
   }
 
   void finish() throws IOException {

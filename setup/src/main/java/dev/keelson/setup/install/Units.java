@@ -73,7 +73,7 @@ final class Units {
   }
 
   /** Counts the unit's failures from now on. */
-  void forgetFailures(Program program) throws IOException, InterruptedException {
+  void resetFailureCount(Program program) throws IOException, InterruptedException {
     var state = systemd.state(program.unit());
     restartsBefore.put(program, state.restarts() + (state.hasFailed() ? 1 : 0));
   }

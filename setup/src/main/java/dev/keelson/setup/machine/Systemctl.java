@@ -66,7 +66,7 @@ public final class Systemctl implements Systemd {
   public List<String> lastLog(Unit unit, Instant since, int lines) throws InterruptedException {
     try {
       // With --reverse, the limit counts from the newest line, whatever --since selects.
-      return Tools.HERE.run("journalctl", "--quiet", "--no-pager", "--all", "--output=cat", "--reverse",
+      return Tools.HOST.run("journalctl", "--quiet", "--no-pager", "--all", "--output=cat", "--reverse",
           "--lines=" + lines, "--since=@" + since.getEpochSecond(), "_SYSTEMD_UNIT=" + unit.fileName())
           .lines().toList().reversed();
     } catch (ToolFailure noJournal) {
@@ -78,6 +78,6 @@ public final class Systemctl implements Systemd {
     var command = new String[arguments.length + 1];
     command[0] = "systemctl";
     System.arraycopy(arguments, 0, command, 1, arguments.length);
-    return Tools.HERE.run(command);
+    return Tools.HOST.run(command);
   }
 }

@@ -31,7 +31,7 @@ public record PackageFile(Path file, PackageKind kind, String version, String ar
       var magic = new String(in.readNBytes(DEB_MAGIC.length()), ISO_8859_1);
       in.reset();
       if (!magic.equals(DEB_MAGIC) && !magic.startsWith(GZIP_MAGIC)) {
-        throw foreign(file, "it is neither a .deb nor a .tar.gz");
+        throw notKeelson(file, "it is neither a .deb nor a .tar.gz");
       }
       return magic.equals(DEB_MAGIC) ? readDeb(file, in) : readArchive(file, in);
     } catch (IOException | IllegalArgumentException damaged) {
@@ -58,10 +58,10 @@ public record PackageFile(Path file, PackageKind kind, String version, String ar
       throw new IOException("it ends before its files");
     }
     if (!contents.field("Package").equals("keelson")) {
-      throw foreign(file, "its name is \"" + contents.field("Package") + "\"");
+      throw notKeelson(file, "its name is \"" + contents.field("Package") + "\"");
     }
     if (!contents.home().equals("usr/lib/keelson/")) {
-      throw foreign(file, "it lacks Keelson's libraries");
+      throw notKeelson(file, "it lacks Keelson's libraries");
     }
     return checked(file, PackageKind.DEB, contents.field("Version"), contents.field("Architecture"), contents);
   }
@@ -87,7 +87,7 @@ public record PackageFile(Path file, PackageKind kind, String version, String ar
     var contents = new Contents();
     contents.addCompressed(in);
     if (contents.jarVersion().isEmpty() || !contents.hasInstaller()) {
-      throw foreign(file, "it lacks install.sh or Keelson's libraries");
+      throw notKeelson(file, "it lacks install.sh or Keelson's libraries");
     }
     var label = DIRECTORY.matcher(contents.home());
     return label.matches() ? checked(file, PackageKind.ARCHIVE, label.group(1), label.group(2), contents)
@@ -97,7 +97,7 @@ public record PackageFile(Path file, PackageKind kind, String version, String ar
   private static PackageFile checked(Path file, PackageKind kind, String version, String arch, Contents contents)
       throws IOException {
     if (!version.matches("\\d[\\w.+~:-]{0,99}") || !arch.matches("[a-z0-9]+")) {
-      throw foreign(file, "it has no valid version and architecture");
+      throw notKeelson(file, "it has no valid version and architecture");
     }
     if (!contents.runtimeArch().isEmpty() && !contents.runtimeArch().equals(arch)) {
       throw new UserError(file + " is labelled with the architecture " + arch + ", but its Java runtime is for "
@@ -106,7 +106,7 @@ public record PackageFile(Path file, PackageKind kind, String version, String ar
     return new PackageFile(file, kind, version, arch, SharedFile.of(file));
   }
 
-  private static UserError foreign(Path file, String cause) {
+  private static UserError notKeelson(Path file, String cause) {
     return new UserError(file + " is not a package of Keelson: " + cause + "; give keelson_VERSION_ARCH.deb or"
         + " keelson_VERSION_ARCH.tar.gz");
   }

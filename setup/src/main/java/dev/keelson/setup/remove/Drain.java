@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.Selection;
-import dev.keelson.orchestrator.client.liveness.HeartbeatPace;
+import dev.keelson.orchestrator.client.liveness.HeartbeatSchedule;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -24,12 +24,12 @@ import java.util.function.Consumer;
 
 /** Cordons a node, evicts its pods, and waits until they have stopped. Only the command's thread uses it. */
 final class Drain {
-  static final String LEASES = "kube-node-lease";
+  static final String LEASE_NAMESPACE = "kube-node-lease";
   private static final Duration POLL = Duration.ofMillis(500);
   /** An agent renews its lease every ten seconds. The node controller takes much longer to notice that it is dead. */
-  private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
+  private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(15);
   /** The default duration of a node's Lease. A longer one, as in a large cluster, is renewed less often. */
-  private static final int USUAL_LEASE_SECONDS = HeartbeatPace.SMALL.leaseSeconds();
+  private static final int DEFAULT_LEASE_SECONDS = HeartbeatSchedule.SMALL.leaseSeconds();
 
   private final ApiClient client;
   private final String node;
@@ -52,34 +52,34 @@ final class Drain {
    * Returns when the pods are gone, or when the node turns out to be dead: it cannot confirm that they have stopped.
    *
    * @param force whether to ignore disruption budgets, and to go on after the timeout
-   * @param serverIsSilent whether the member on that machine does not respond
+   * @param isMemberDown whether the member on that machine does not respond
    */
-  void run(Duration timeout, boolean force, boolean serverIsSilent) throws InterruptedException {
+  void run(Duration timeout, boolean force, boolean isMemberDown) throws InterruptedException {
     var cordon = Node.empty();
     cordon.editSpec().setUnschedulable(true);
     client.patch(Node.TYPE, ObjectKey.of(node), Patch.merge(cordon));
     progress.accept("Cordoned node " + node);
     var end = clock.instant().plus(timeout);
     var _ = Wait.forever().every(POLL).until(() -> {
-      var pods = movable();
+      var pods = evictablePods();
       if (pods.isEmpty()) {
         return true;
       }
-      if (isDead(serverIsSilent)) {
+      if (isDead(isMemberDown)) {
         progress.accept("Node " + node + " does not respond; not waiting for its pods to stop");
         return true;
       }
       pods.stream().filter(pod -> !pod.isDeleting()).forEach(pod -> evict(pod, force));
-      boolean isOverdue = !clock.instant().isBefore(end);
-      if (isOverdue && !force) {
-        throw overdue(pods, timeout);
+      boolean isTimedOut = !clock.instant().isBefore(end);
+      if (isTimedOut && !force) {
+        throw timeoutError(pods, timeout);
       }
-      return isOverdue;
+      return isTimedOut;
     });
   }
 
   /** Excludes DaemonSet pods and static pods, which would come back at once. They are deleted with the node. */
-  private List<Pod> movable() {
+  private List<Pod> evictablePods() {
     return podsOn(client, node).stream()
         .filter(pod -> !pod.metadata().annotations().containsKey("kubernetes.io/config.mirror")
             && pod.metadata().ownerReferences().stream().noneMatch(owner -> owner.kind().equals("DaemonSet"))).toList();
@@ -89,24 +89,25 @@ final class Drain {
     return client.list(Pod.TYPE, Selection.ofFields("spec.nodeName=" + node));
   }
 
-  static Duration silenceMax(int leaseSeconds) {
-    return leaseSeconds > USUAL_LEASE_SECONDS ? Duration.ofSeconds(leaseSeconds).minus(SILENCE_MAX) : SILENCE_MAX;
+  static Duration renewalTimeout(int leaseSeconds) {
+    return leaseSeconds > DEFAULT_LEASE_SECONDS ? Duration.ofSeconds(leaseSeconds).minus(RENEWAL_TIMEOUT)
+        : RENEWAL_TIMEOUT;
   }
 
   /** Watches for Lease renewals. The Lease's age alone proves nothing, because it depends on two machines' clocks. */
-  private boolean isDead(boolean serverIsSilent) {
+  private boolean isDead(boolean isMemberDown) {
     var now = clock.instant();
-    var lease = client.find(Lease.TYPE, new ObjectKey(LEASES, node)).orElse(Lease.ABSENT).spec();
+    var lease = client.find(Lease.TYPE, new ObjectKey(LEASE_NAMESPACE, node)).orElse(Lease.ABSENT).spec();
     var renewal = lease.renewTimeText();
-    var silenceMax = silenceMax(lease.leaseDurationSeconds().orElse(0));
+    var renewalTimeout = renewalTimeout(lease.leaseDurationSeconds().orElse(0));
     if (!renewal.equals(lastRenewal)) {
       lastRenewal = renewal;
       lastChange = now;
     }
     boolean unknown = client.find(Node.TYPE, ObjectKey.of(node)).flatMap(object -> object.status().condition("Ready"))
         .filter(ready -> !ready.status().equals("Unknown")).isEmpty();
-    return unknown || now.isAfter(lastChange.plus(silenceMax))
-        || (serverIsSilent && !renewal.isEmpty() && now.isAfter(Instant.parse(renewal).plus(silenceMax)));
+    return unknown || now.isAfter(lastChange.plus(renewalTimeout))
+        || (isMemberDown && !renewal.isEmpty() && now.isAfter(Instant.parse(renewal).plus(renewalTimeout)));
   }
 
   private void evict(Pod pod, boolean force) {
@@ -126,7 +127,7 @@ final class Drain {
       }
       var reason = refusal.text().replaceFirst("\\.$", "");
       if (force) {
-        client.deleteIfThere(Pod.TYPE, key, Deletion.usual().ifUid(pod.uid()));
+        client.deleteIfExists(Pod.TYPE, key, Deletion.defaults().ifUid(pod.uid()));
         progress.accept("Deleted pod " + key + " because of --force: " + reason);
       } else if (refused.put(key, reason) == null) {
         progress.accept("Waiting to evict pod " + key + ": " + reason);
@@ -134,7 +135,7 @@ final class Drain {
     }
   }
 
-  private UserError overdue(List<Pod> pods, Duration timeout) {
+  private UserError timeoutError(List<Pod> pods, Duration timeout) {
     var keys = pods.stream().map(ObjectKey::of).toList();
     var first = keys.stream().filter(refused::containsKey).findFirst().orElse(keys.getFirst());
     return new UserError("after " + timeout.toSeconds() + " s, node " + node + " still has pod " + first + " ("

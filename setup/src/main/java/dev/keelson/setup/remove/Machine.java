@@ -55,10 +55,10 @@ record Machine(Optional<Node> node, Optional<ClusterMember> member) {
       throw new UserError(name + " is the last server; add another one first, or delete the cluster with"
           + " \"keelson reset\" on that machine");
     }
-    var silent = rest.stream().filter(each -> !each.responds()).map(ClusterMember::name).toList();
-    if (rest.size() - silent.size() <= rest.size() / 2) {
-      throw new UserError("without " + name + " the cluster would lose its quorum, because " + String.join(", ", silent)
-          + (silent.size() == 1 ? " does" : " do") + " not respond; start or remove " + silent.getFirst() + " first");
+    var down = rest.stream().filter(each -> !each.responds()).map(ClusterMember::name).toList();
+    if (rest.size() - down.size() <= rest.size() / 2) {
+      throw new UserError("without " + name + " the cluster would lose its quorum, because " + String.join(", ", down)
+          + (down.size() == 1 ? " does" : " do") + " not respond; start or remove " + down.getFirst() + " first");
     }
   }
 }

@@ -28,25 +28,25 @@ import java.util.function.Consumer;
 record MemberRemoval(Servers servers, ClusterMember member) {
   /** A member refuses while its connections are younger than five seconds, and during an election. */
   private static final int ATTEMPTS = 30;
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
   private static final ObjectKey SERVICE = new ObjectKey("default", "kubernetes");
 
   void run() throws InterruptedException {
     var attempts = new AtomicInteger();
-    var _ = Wait.forever().every(PAUSE).until(() -> tryRemove(attempts.incrementAndGet() == ATTEMPTS));
+    var _ = Wait.forever().every(RETRY_DELAY).until(() -> tryRemove(attempts.incrementAndGet() == ATTEMPTS));
   }
 
   private boolean tryRemove(boolean isLastAttempt) throws InterruptedException {
     // The state is read again each time: a drain takes a while, and another member may have failed meanwhile.
-    var view = Removal.view(servers, member.id());
+    var view = Removal.viewWithQuorum(servers, member.id());
     if (view.members().stream().noneMatch(each -> each.id().equals(member.id()))) {
-      withdraw(view);
+      removeFromEndpoints(view);
       return true;
     }
     new Machine(Optional.empty(), Optional.of(member)).checkQuorum(view.members());
     try {
       delete(view, MemberRoutes.MEMBERS + member.id());
-      withdraw(view);
+      removeFromEndpoints(view);
       return true;
     } catch (Unreachable failed) {
       if (isLastAttempt) {
@@ -58,15 +58,15 @@ record MemberRemoval(Servers servers, ClusterMember member) {
   }
 
   private void delete(ServerView view, String path) {
-    var answer = servers.transport(view.url()).send(new Transport.Request("DELETE", path, "", new byte[0]));
-    if (answer.status() != 200) {
+    var response = servers.transport(view.url()).send(new Transport.Request("DELETE", path, "", new byte[0]));
+    if (response.status() != 200) {
       String message;
       try {
-        message = Status.of(new ObjectMapper().readTree(answer.body())).message();
+        message = Status.of(new ObjectMapper().readTree(response.body())).message();
       } catch (IOException noStatus) {
-        message = "status " + answer.status();
+        message = "status " + response.status();
       }
-      if (answer.status() < 500 && answer.status() != 429) {
+      if (response.status() < 500 && response.status() != 429) {
         throw new UserError("the server refuses to remove the member " + member.name() + ": " + message);
       }
       throw new Unreachable(message, new IOException(path));
@@ -74,7 +74,7 @@ record MemberRemoval(Servers servers, ClusterMember member) {
   }
 
   /** Removes the address from the endpoints at once. The servers would drop it by themselves within half a minute. */
-  private void withdraw(ServerView view) {
+  private void removeFromEndpoints(ServerView view) {
     var address = member.address();
     if (view.self().equals(member.id()) || IpSyntax.parse(address).isEmpty()
         || view.members().stream().anyMatch(each -> !each.id().equals(member.id()) && each.address().equals(address))) {
@@ -87,7 +87,7 @@ record MemberRemoval(Servers servers, ClusterMember member) {
           subset.addresses().removeIf(each -> each.ip().equals(address))));
       change(client, EndpointSlice.TYPE, slice ->
           slice.endpoints().removeIf(each -> each.addresses().indexOf(address) == 0));
-    } catch (Refusal | Unreachable later) {
+    } catch (Refusal | Unreachable ignored) {
       // A server has written them at the same time, or an election is under way.
     }
   }

@@ -18,8 +18,8 @@ final class NodeRemoval {
 
   static void delete(ApiClient client, Node node, Consumer<String> progress) {
     var name = node.name();
-    client.deleteIfThere(Node.TYPE, ObjectKey.of(name), Deletion.usual().ifUid(node.uid()));
-    deleteRemains(client, name);
+    client.deleteIfExists(Node.TYPE, ObjectKey.of(name), Deletion.defaults().ifUid(node.uid()));
+    deletePodsAndLease(client, name);
     progress.accept("Deleted node " + name);
     // Keep the node's volumes: only their owners know whether the data is still needed.
     for (var volume : client.list(PersistentVolume.TYPE, Selection.ALL)) {
@@ -34,10 +34,10 @@ final class NodeRemoval {
   }
 
   /** Controllers would delete these too, but only after a minute, and replacements of pods would wait for that. */
-  static void deleteRemains(ApiClient client, String name) {
+  static void deletePodsAndLease(ApiClient client, String name) {
     for (var pod : Drain.podsOn(client, name)) {
-      client.deleteIfThere(Pod.TYPE, ObjectKey.of(pod), Deletion.usual().graceSeconds(0).ifUid(pod.uid()));
+      client.deleteIfExists(Pod.TYPE, ObjectKey.of(pod), Deletion.defaults().graceSeconds(0).ifUid(pod.uid()));
     }
-    client.deleteIfThere(Lease.TYPE, new ObjectKey(Drain.LEASES, name), Deletion.usual());
+    client.deleteIfExists(Lease.TYPE, new ObjectKey(Drain.LEASE_NAMESPACE, name), Deletion.defaults());
   }
 }

@@ -25,8 +25,8 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
   /** Returns whether there was anything left to remove. */
   boolean remove(String name, Duration timeout, boolean force, VolumeRescue.Choice volumes)
       throws IOException, InterruptedException {
-    var view = view(servers, "");
-    servers.learn(view);
+    var view = viewWithQuorum(servers, "");
+    servers.addServersOf(view);
     var client = servers.client(view.url());
     var nodes = nodes(client);
     var machine = Machine.find(name, nodes, view.members());
@@ -34,7 +34,7 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
       if (!new RemovedNodes(client).hasName(name)) {
         throw unknown(name, nodes, view.members());
       }
-      NodeRemoval.deleteRemains(client, name);
+      NodeRemoval.deletePodsAndLease(client, name);
       return false;
     }
     machine.checkQuorum(view.members());
@@ -53,13 +53,13 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
    * @param nodeUid empty if the machine is not a node
    */
   public void leave(String memberId, String nodeUid) throws InterruptedException {
-    var view = view(servers, "");
+    var view = viewWithQuorum(servers, "");
     var member = view.members().stream().filter(each -> each.id().equals(memberId)).findFirst();
     if (member.isEmpty()
         || view.members().stream().allMatch(each -> !each.isVotingServer() || each.id().equals(memberId))) {
       return;
     }
-    servers.learn(view);
+    servers.addServersOf(view);
     var client = servers.client(view.url());
     var machine = new Machine(
         nodes(client).stream().filter(node -> node.uid().equals(nodeUid)).findFirst(), member);
@@ -76,7 +76,7 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
     });
     if (machine.member().isPresent()) {
       if (machine.node().isEmpty()) {
-        NodeRemoval.deleteRemains(client, name);
+        NodeRemoval.deletePodsAndLease(client, name);
       }
       new MemberRemoval(servers, machine.member().get()).run();
       progress.accept("Removed member " + machine.member().get().name());
@@ -84,14 +84,14 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
   }
 
   /** The view of a server with a quorum; if possible, not that of the member with this id. */
-  static ServerView view(Servers servers, String avoided) throws InterruptedException {
-    var answer = servers.ask(view -> view.hasQuorum() && !view.self().equals(avoided));
-    var view = answer.view().orElseThrow(() -> new UserError("no server responds ("
-        + String.join("; ", answer.failures()) + "); start the servers first"));
+  static ServerView viewWithQuorum(Servers servers, String avoided) throws InterruptedException {
+    var result = servers.queryStatus(view -> view.hasQuorum() && !view.self().equals(avoided));
+    var view = result.view().orElseThrow(() -> new UserError("no server responds ("
+        + String.join("; ", result.failures()) + "); start the servers first"));
     if (!view.hasQuorum()) {
-      var silent = view.members().stream().filter(each -> !each.responds()).map(ClusterMember::name).toList();
+      var down = view.members().stream().filter(each -> !each.responds()).map(ClusterMember::name).toList();
       throw new UserError(view.quorumProblem() + ", so its members cannot be changed; "
-          + (silent.isEmpty() || view.isSlow() ? "see \"keelson status\"" : "start " + String.join(", ", silent)
+          + (down.isEmpty() || view.isSlow() ? "see \"keelson status\"" : "start " + String.join(", ", down)
               + ", or recover from the lost majority with \"keelson restore\""));
     }
     return view;

@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.operations.backup.volume.LocalClaim;
 import dev.keelson.orchestrator.operations.restore.volume.PlacedCopy;
 import dev.keelson.orchestrator.operations.volume.Agents;
 import dev.keelson.orchestrator.operations.volume.Catalog;
-import dev.keelson.orchestrator.operations.volume.Moving;
+import dev.keelson.orchestrator.operations.volume.VolumeMover;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
@@ -39,7 +39,7 @@ record VolumeRescue(RestClient client, Consumer<String> progress) {
       }
       if (PersistentVolumes.localNode(volume).equals(Optional.of(name))) {
         progress.accept("Volume " + (claim.name().isEmpty() ? volume.name() : "of " + claim) + " ("
-            + PlacedCopy.size(PersistentVolumes.capacity(volume).value()) + ") is on " + name);
+            + PlacedCopy.formatSize(PersistentVolumes.capacity(volume).value()) + ") is on " + name);
       }
     }
     var claims = claimsOn(name);
@@ -58,7 +58,7 @@ record VolumeRescue(RestClient client, Consumer<String> progress) {
 
   /** Starts each copy without waiting for the pods of the previous one to stop, which can take arbitrarily long. */
   private void moveAll(String node, String target) throws IOException, InterruptedException {
-    var moving = new Moving(client, progress);
+    var moving = new VolumeMover(client, progress);
     // The node may get new claims meanwhile.
     for (var claims = claimsOn(node); !claims.isEmpty(); claims = claimsOn(node)) {
       var started = new LinkedHashSet<String>();

@@ -43,11 +43,11 @@ record DataDirectories(MachineLayout layout, OwnedFiles files, Consumer<String> 
     var data = installation.serverData();
     var certDir = installation.certDir();
     if (Files.exists(data.resolve("member")) && !Files.exists(certDir) && !Files.exists(layout.config())) {
-      report(data); // a server would have keys, so this is the member of a plain etcd
+      reportLeftovers(data); // a server would have keys, so this is the member of a plain etcd
       return;
     }
     if (installation.walDirectory().isPresent()) {
-      files.empty(installation.walDirectory().get(), entry -> matches(LOG, entry) || matches(REPLACED, entry)
+      files.deleteEntries(installation.walDirectory().get(), entry -> matches(LOG, entry) || matches(REPLACED, entry)
           || entry.endsWith("ratis") || (entry.endsWith("member") && Files.isRegularFile(entry)));
     }
     for (var entry : OwnedFiles.entries(data)) {
@@ -62,7 +62,7 @@ record DataDirectories(MachineLayout layout, OwnedFiles files, Consumer<String> 
     }
     for (var keys : List.of(certDir.resolve("etcd"), certDir)) {
       if (!Files.isSymbolicLink(keys) || !keys.startsWith(data)) {
-        files.empty(keys, entry -> matches(KEYS, entry));
+        files.deleteEntries(keys, entry -> matches(KEYS, entry));
       }
     }
     finish(data, layout.serverData());
@@ -74,31 +74,32 @@ record DataDirectories(MachineLayout layout, OwnedFiles files, Consumer<String> 
     deleteEntries(data, List.of(DataGuard.FINGERPRINT));
     deleteEntries(data, used ? NodeReset.DATA_ENTRIES : List.of());
     if (!used) {
-      files.empty(data.resolve("pki"), entry -> entry.toString().endsWith(".kubeconfig"));
+      files.deleteEntries(data.resolve("pki"), entry -> entry.toString().endsWith(".kubeconfig"));
     }
     finish(data, layout.agentData());
   }
 
   private void deleteEntries(Path directory, List<String> names) throws IOException {
     for (var name : Files.isDirectory(directory) ? names : List.<String>of()) {
-      var draft = directory.resolve(name + ".new");
-      if (Files.isRegularFile(draft, LinkOption.NOFOLLOW_LINKS)) {
-        files.delete(draft);
+      var temporary = directory.resolve(name + ".new");
+      if (Files.isRegularFile(temporary, LinkOption.NOFOLLOW_LINKS)) {
+        files.delete(temporary);
       }
       var entry = directory.resolve(name);
       if (MOUNTABLE.contains(name) && files.isMountPoint(entry)) {
-        files.empty(entry, _ -> true);
+        files.deleteEntries(entry, _ -> true);
       } else {
         files.delete(entry);
       }
     }
   }
 
-  private void finish(Path directory, Path usual) throws IOException {
+  private void finish(Path directory, Path defaultDirectory) throws IOException {
     // The runbook keeps members of a plain etcd below the server's default directory.
-    boolean own = directory.equals(usual) && !Files.isSymbolicLink(directory);
-    files.empty(directory, entry -> own && !Files.isDirectory(entry.resolve("member"), LinkOption.NOFOLLOW_LINKS));
-    report(directory);
+    boolean own = directory.equals(defaultDirectory) && !Files.isSymbolicLink(directory);
+    files.deleteEntries(directory, entry -> own
+        && !Files.isDirectory(entry.resolve("member"), LinkOption.NOFOLLOW_LINKS));
+    reportLeftovers(directory);
   }
 
   /** The main file goes last: it names the other directories, in case the command has to run again. */
@@ -113,10 +114,10 @@ record DataDirectories(MachineLayout layout, OwnedFiles files, Consumer<String> 
       files.delete(path);
     }
     files.deleteIfEmpty(layout.configDirectory());
-    report(layout.configDirectory());
+    reportLeftovers(layout.configDirectory());
   }
 
-  private void report(Path directory) throws IOException {
+  private void reportLeftovers(Path directory) throws IOException {
     var left = OwnedFiles.entries(directory).stream().filter(entry -> !entry.endsWith("lost+found")).toList();
     if (!left.isEmpty()) {
       notices.accept("Kept " + left.getFirst() + (left.size() > 1 ? " and " + (left.size() - 1) + " more" : "")

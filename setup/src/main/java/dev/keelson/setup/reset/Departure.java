@@ -48,7 +48,7 @@ record Departure(Installation installation, Consumer<String> progress) {
 
   private void leave(String memberId) throws InterruptedException {
     var uid = installation.agentData().resolve(StoredRegistration.UID_FILE);
-    try (var servers = new Target.Server(installation).open(Servers.PATIENT)) {
+    try (var servers = new Target.Server(installation).open(Servers.LONG_TIMEOUT)) {
       new Removal(servers, SystemTime.CLOCK, progress)
           .leave(memberId, Files.exists(uid) ? Files.readString(uid).strip() : "");
     } catch (IOException | UserError | Refusal | Unreachable failed) {

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** Runs the steps of a reset. Each is idempotent, and nothing is deleted while a later step needs it. */
 final class Reset {
   /** A server hands its leadership over, and an agent stops its containerd. */
-  private static final Duration STOP_MAX = Duration.ofSeconds(15);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
 
   private final MachineLayout layout;
   private final Systemd systemd;
@@ -90,20 +90,20 @@ final class Reset {
       node.removeNetwork();
       node.removeFiles();
     }
-    removeUnitGroups();
+    removeUnitCgroups();
     progress.accept("Deleting data and configuration");
     var data = new DataDirectories(layout, new OwnedFiles(new NativeLinux()), progress);
     for (var directory : agentDirectories) {
       data.deleteAgent(directory);
     }
-    node.forget();
+    node.removeRecords();
     data.deleteServer(installation);
     data.files().delete(layout.root().resolve(LocalUpgrades.DIRECTORY));
     data.deleteConfiguration();
   }
 
   /** With cgroup v1, systemd may miss that the group of a stopped unit has become empty. */
-  private void removeUnitGroups() throws IOException {
+  private void removeUnitCgroups() throws IOException {
     for (var hierarchy : OwnedFiles.entries(layout.root().resolve("sys/fs/cgroup"))) {
       for (var unit : List.of(Unit.SERVER, Unit.AGENT)) {
         try {
@@ -131,10 +131,10 @@ final class Reset {
     var processes = new ArrayList<>(MachineProcesses.find(words ->
         Collections.indexOfSubList(words, List.of(Product.MAIN_CLASS, program)) >= 0
             && (words.contains("--config=" + config) || words.contains(config))));
-    locks.forEach(lock -> processes.addAll(Installation.holders(lock)));
+    locks.forEach(lock -> processes.addAll(Installation.lockHolders(lock)));
     if (!processes.isEmpty()) {
       progress.accept("Stopping keelson " + program);
-      MachineProcesses.terminate(processes, STOP_MAX);
+      MachineProcesses.terminate(processes, STOP_TIMEOUT);
     }
   }
 }

@@ -26,9 +26,9 @@ import java.util.function.Consumer;
 
 /** Shows and rotates the encryption of a cluster's Secrets through any server. Only the command's thread uses it. */
 public final class ClusterSecrets {
-  private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final Duration POLL = Duration.ofMillis(200);
   /** The shortest interval between two lines of progress within a stage. */
-  private static final Duration QUIET = Duration.ofSeconds(3);
+  private static final Duration PROGRESS_PERIOD = Duration.ofSeconds(3);
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Servers servers;
@@ -45,7 +45,7 @@ public final class ClusterSecrets {
     var view = view();
     JsonNode status;
     try {
-      status = servers.client(view.url()).read(ServerEncryption.STATUS);
+      status = servers.client(view.url()).read(ServerEncryption.STATUS_PATH);
     } catch (Refusal | Unreachable failed) {
       throw explain(view.url(), failed);
     }
@@ -86,12 +86,12 @@ public final class ClusterSecrets {
     var view = view();
     view.members().forEach(ClusterSecrets::requireManaged);
     var rotation = new Rotation(view.url());
-    var _ = Wait.forever().every(PAUSE).until(() -> rotation.advance(end, timeout));
+    var _ = Wait.forever().every(POLL).until(() -> rotation.advance(end, timeout));
   }
 
   /** Remembers how far a rotation is, and which server takes its next step. */
   private final class Rotation {
-    private final Lines lines = new Lines();
+    private final ProgressPrinter printer = new ProgressPrinter();
     private Progress progress = Progress.START;
     private String url;
 
@@ -110,7 +110,7 @@ public final class ClusterSecrets {
               + "; all Secrets stay readable, and \"keelson secrets rotate\" continues it");
         }
       }
-      obstacle.ifPresent(what -> lines.printIfDue("Waiting for " + what));
+      obstacle.ifPresent(what -> printer.printIfDue("Waiting for " + what));
       return progress.stage() == Stage.DONE;
     }
 
@@ -118,7 +118,7 @@ public final class ClusterSecrets {
     private Optional<String> takeStep() throws InterruptedException {
       try {
         progress = step(url, progress);
-        lines.progress(progress);
+        printer.progress(progress);
         return Optional.of(progress.waitingFor()).filter(names -> !names.isEmpty()).map(names ->
             String.join(", ", names) + " to confirm the keys; start or remove a server that is down");
       } catch (Refusal | Unreachable failed) {
@@ -126,7 +126,7 @@ public final class ClusterSecrets {
           throw explain(url, failed);
         }
         var obstacle = "a server (" + url + ": " + failed.getMessage() + ")";
-        url = servers.ask(ServerView::hasQuorum).view().map(ServerView::url).orElse(url);
+        url = servers.queryStatus(ServerView::hasQuorum).view().map(ServerView::url).orElse(url);
         return Optional.of(obstacle);
       }
     }
@@ -148,17 +148,17 @@ public final class ClusterSecrets {
   }
 
   private Progress step(String url, Progress last) {
-    var answer = new RestClient(servers.transport(url)).post(ServerEncryption.ROTATION, JSON.valueToTree(last));
-    return Records.decode(Records.encode(answer), Progress.class).orElseThrow(() -> new UserError(
+    var response = new RestClient(servers.transport(url)).post(ServerEncryption.ROTATION_PATH, JSON.valueToTree(last));
+    return Records.decode(Records.encode(response), Progress.class).orElseThrow(() -> new UserError(
         url + " has sent an unknown response: use the same version of keelson as the servers"));
   }
 
   private ServerView view() throws InterruptedException {
-    var answer = servers.ask(ServerView::hasQuorum);
-    var view = answer.view().filter(ServerView::hasQuorum).orElseThrow(() -> new UserError((answer.view().isEmpty()
-        ? "no server responds (" + String.join("; ", answer.failures()) + ")" : answer.view().get().quorumProblem())
+    var response = servers.queryStatus(ServerView::hasQuorum);
+    var view = response.view().filter(ServerView::hasQuorum).orElseThrow(() -> new UserError((response.view().isEmpty()
+        ? "no server responds (" + String.join("; ", response.failures()) + ")" : response.view().get().quorumProblem())
         + ": see \"keelson status\""));
-    servers.learn(view);
+    servers.addServersOf(view);
     return view;
   }
 
@@ -169,7 +169,7 @@ public final class ClusterSecrets {
   }
 
   /** Prints each stage once, and other progress at most every few seconds. */
-  private final class Lines {
+  private final class ProgressPrinter {
     private Stage stage = Stage.START;
     private String last = "";
     private Instant lastAt = clock.instant();
@@ -191,7 +191,7 @@ public final class ClusterSecrets {
     }
 
     void printIfDue(String line) {
-      if (clock.instant().isAfter(lastAt.plus(QUIET))) {
+      if (clock.instant().isAfter(lastAt.plus(PROGRESS_PERIOD))) {
         print(line);
       }
     }

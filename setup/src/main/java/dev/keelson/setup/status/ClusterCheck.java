@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.operations.status.Health;
 import dev.keelson.orchestrator.operations.status.MemberFindings;
 import dev.keelson.orchestrator.operations.status.Report;
 import dev.keelson.orchestrator.operations.status.ServerView;
-import dev.keelson.orchestrator.operations.status.Topic;
+import dev.keelson.orchestrator.operations.status.StatusSection;
 import dev.keelson.orchestrator.operations.status.VolumeFindings;
 import dev.keelson.orchestrator.operations.upgrade.UpgradeRoutes;
 import dev.keelson.orchestrator.operations.volume.Catalog;
@@ -48,21 +48,21 @@ final class ClusterCheck {
     if (Files.exists(installation.agentData().resolve(StoredRegistration.REMOVED_FILE))) {
       report.problem(Health.DEGRADED, NodeCheck.REMOVED);
     } else if (!installation.membership().kubeconfigs().isEmpty()) {
-      NodeCheck.agent(report, installation);
+      NodeCheck.checkAgent(report, installation);
     }
   }
 
   private static void run(Report report, Servers servers, Path kubeconfig, String remedy)
       throws IOException, InterruptedException {
     var given = servers.urls();
-    var answer = servers.ask(ServerView::hasQuorum);
-    answer.view().ifPresentOrElse(view -> {
+    var result = servers.queryStatus(ServerView::hasQuorum);
+    result.view().ifPresentOrElse(view -> {
       MemberFindings.add(report, view);
       PathCheck.run(report, servers, view);
       var client = servers.client(view.url());
       try {
         var list = servers.start(view.url(), () -> client.read(NODES)).join();
-        report.nodes(list.path("items").valueStream().map(Node::of).toList());
+        report.addNodes(list.path("items").valueStream().map(Node::of).toList());
       } catch (CompletionException failed) {
         report.problem(Health.DEGRADED, "Cannot list the nodes: " + Servers.failure(failed) + ".");
       }
@@ -74,11 +74,11 @@ final class ClusterCheck {
         addVolumes(report, servers, view);
         addUpgrade(report, servers, view.url());
       }
-      Topic.all().forEach(topic -> topic.check(report, view));
-    }, () -> unanswered(report, answer.failures(), remedy));
+      StatusSection.all().forEach(topic -> topic.check(report, view));
+    }, () -> reportNoResponse(report, result.failures(), remedy));
     // The reader takes the first user of a file, who may be of another cluster if there are several.
     Kubeconfig.read(kubeconfig).filter(config -> given.contains(config.server())).ifPresent(config ->
-        report.certificate("this client", kubeconfig.getFileName().toString(),
+        report.addCertificate("this client", kubeconfig.getFileName().toString(),
             config.identity().certificate().getNotAfter().toInstant()));
   }
 
@@ -102,7 +102,7 @@ final class ClusterCheck {
         .exceptionally(_ -> Optional.empty()).join().ifPresent(plan -> plan.addTo(report));
   }
 
-  static void unanswered(Report report, List<String> failures, String remedy) {
+  static void reportNoResponse(Report report, List<String> failures, String remedy) {
     var causes = "(" + String.join("; ", failures) + "); ";
     if (failures.stream().anyMatch(Servers::isTimeout)) {
       report.problem(Health.UNKNOWN,

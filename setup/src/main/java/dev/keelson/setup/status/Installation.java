@@ -6,7 +6,7 @@ import dev.keelson.agent.node.join.Membership;
 import dev.keelson.base.Product;
 import dev.keelson.base.TextFile;
 import dev.keelson.base.time.SystemTime;
-import dev.keelson.orchestrator.operations.witness.ServerDirectory;
+import dev.keelson.orchestrator.operations.witness.ApiUrlFile;
 import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.machine.MachineLayout;
 import java.io.IOException;
@@ -82,19 +82,19 @@ public record Installation(
   /** The URLs of the servers that the agent or the witness knows; none before a join, or with damaged files. */
   public List<String> knownServers() {
     try {
-      return membership().kubeconfigs().isEmpty() ? ServerDirectory.read(serverData) : membership().servers();
+      return membership().kubeconfigs().isEmpty() ? ApiUrlFile.read(serverData) : membership().servers();
     } catch (IOException damaged) {
       return List.of();
     }
   }
 
   /** The processes of {@code keelson server} or {@code keelson agent} that hold this lock of a data directory. */
-  public static List<ProcessHandle> holders(Path lock) {
+  public static List<ProcessHandle> lockHolders(Path lock) {
     return MachineProcesses.find(words -> words.contains(Product.MAIN_CLASS)).stream()
         .filter(process -> MachineProcesses.hasOpen(process, lock)).toList();
   }
 
   public boolean isAgentRunning() {
-    return !holders(agentData.resolve("lock")).isEmpty();
+    return !lockHolders(agentData.resolve("lock")).isEmpty();
   }
 }

@@ -24,9 +24,9 @@ final class NodeCheck {
   private NodeCheck() {}
 
   static void run(Report report, Installation installation, Duration timeout) throws IOException {
-    var name = agent(report, installation);
+    var name = checkAgent(report, installation);
     var queries = new LinkedHashMap<String, CompletableFuture<Optional<Node>>>();
-    var answers = new ArrayList<Optional<Node>>();
+    var responses = new ArrayList<Optional<Node>>();
     try (var servers = Servers.of(installation.membership().kubeconfigs(), installation.knownServers(), timeout)) {
       for (var url : servers.urls()) {
         var client = servers.client(url);
@@ -35,7 +35,7 @@ final class NodeCheck {
       queries.forEach((url, query) -> {
         var row = report.list("servers").addObject().put("url", url);
         try {
-          answers.add(query.join());
+          responses.add(query.join());
           row.put("healthy", true).put("state", "healthy");
         } catch (CompletionException failed) {
           row.put("healthy", false).put("state", Servers.failure(failed).replace(url + ": ", ""));
@@ -45,24 +45,24 @@ final class NodeCheck {
     // The agent also remembers servers that have left, so one that is silent is no problem of this node.
     if (Files.exists(installation.agentData().resolve(StoredRegistration.REMOVED_FILE))) {
       report.problem(Health.DOWN, REMOVED);
-    } else if (answers.isEmpty()
+    } else if (responses.isEmpty()
         && report.list("servers").findValuesAsText("state").stream().anyMatch(Servers::isTimeout)) {
       report.problem(Health.UNKNOWN, "The check timed out; raise --timeout, or run \"keelson status\" on a server.");
-    } else if (answers.isEmpty()) {
+    } else if (responses.isEmpty()) {
       report.problem(Health.DOWN, "No server responds to this node; run \"keelson status\" on a server.");
     } else {
-      answers.getFirst().ifPresentOrElse(node -> report.nodes(List.of(node)), () -> report.problem(Health.DOWN,
+      responses.getFirst().ifPresentOrElse(node -> report.addNodes(List.of(node)), () -> report.problem(Health.DOWN,
           "The cluster has no node " + name + "; \"systemctl restart keelson-agent\" registers it again."));
     }
   }
 
   /** Checks the agent's certificate and process, and returns the name of its node. */
-  static String agent(Report report, Installation installation) throws IOException {
+  static String checkAgent(Report report, Installation installation) throws IOException {
     var file = installation.membership().kubeconfigs().getFirst();
     var credentials = Kubeconfig.read(file).orElseThrow(() -> new IOException(
         file + " is damaged; run \"keelson reset\", and join the cluster again"));
     var name = credentials.user().replace(USER_PREFIX, "");
-    report.certificate(name, "node", credentials.identity().certificate().getNotAfter().toInstant());
+    report.addCertificate(name, "node", credentials.identity().certificate().getNotAfter().toInstant());
     if (!installation.isAgentRunning()) {
       report.problem(Health.DEGRADED,
           "The agent on this machine is not running; see \"systemctl status keelson-agent\".");

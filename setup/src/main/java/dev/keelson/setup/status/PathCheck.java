@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class PathCheck {
   /** A client outside the servers' network does not reach their own addresses, and should not wait long for them. */
-  private static final Duration CONTACT = Duration.ofSeconds(2);
+  private static final Duration CONTACT_TIMEOUT = Duration.ofSeconds(2);
 
   private PathCheck() {}
 
@@ -31,7 +31,8 @@ final class PathCheck {
 
   private static CompletableFuture<Optional<ServerView>> query(Servers servers, String url) {
     var client = servers.client(url);
-    return servers.start(url, () -> client.read("/version")).orTimeout(CONTACT.toMillis(), TimeUnit.MILLISECONDS)
+    return servers.start(url, () -> client.read("/version"))
+        .orTimeout(CONTACT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .thenCompose(_ -> servers.start(url, () -> Optional.of(new ServerView(url, client.read(MemberRoutes.STATUS)))))
         .exceptionally(_ -> Optional.empty());
   }

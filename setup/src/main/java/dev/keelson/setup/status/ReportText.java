@@ -1,7 +1,7 @@
 package dev.keelson.setup.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.keelson.orchestrator.operations.status.Topic;
+import dev.keelson.orchestrator.operations.status.StatusSection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -59,7 +59,7 @@ final class ReportText {
           .valueStream().map(alarm -> cell(alarm, "type") + " on " + cell(alarm, "member"))
           .collect(Collectors.joining(", "))).append('\n');
     }
-    Topic.all().forEach(topic -> topic.summary(report)
+    StatusSection.all().forEach(topic -> topic.summary(report)
         .ifPresent(line -> text.append("%-15s%s\n".formatted(topic.label() + ":", line))));
     if (report.has("servers")) {
       text.append("This machine is not a server; \"keelson status\" on a server shows the whole cluster.\n");

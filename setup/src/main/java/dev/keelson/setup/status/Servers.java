@@ -34,7 +34,7 @@ import java.util.function.Supplier;
  */
 public final class Servers implements AutoCloseable {
   /** The timeout of commands that change the cluster. A cold JVM on a busy machine needs seconds to connect. */
-  public static final Duration PATIENT = Duration.ofSeconds(30);
+  public static final Duration LONG_TIMEOUT = Duration.ofSeconds(30);
 
   private final Kubeconfig credentials;
   private final Duration timeout;
@@ -46,7 +46,7 @@ public final class Servers implements AutoCloseable {
    * @param view empty if no server has responded
    * @param failures the error of each server that has not responded, with its URL
    */
-  public record Answer(Optional<ServerView> view, List<String> failures) {}
+  public record QueryResult(Optional<ServerView> view, List<String> failures) {}
 
   private Servers(Kubeconfig credentials, Duration timeout) {
     this.timeout = timeout;
@@ -58,7 +58,8 @@ public final class Servers implements AutoCloseable {
     var servers = new Servers(Kubeconfig.read(kubeconfigs.getFirst()), timeout);
     for (var file : kubeconfigs) {
       var config = Kubeconfig.read(file);
-      servers.transports.computeIfAbsent(config.server(), _ -> HttpsTransport.patient(config, "keelson", timeout));
+      servers.transports.computeIfAbsent(config.server(),
+          _ -> HttpsTransport.withLongTimeouts(config, "keelson", timeout));
     }
     urls.forEach(servers::transport);
     return servers;
@@ -70,7 +71,8 @@ public final class Servers implements AutoCloseable {
 
   public Transport transport(String url) {
     return transports.computeIfAbsent(url,
-        _ -> HttpsTransport.patient(new Kubeconfig(url, credentials.tls(), credentials.token()), "keelson", timeout));
+        _ -> HttpsTransport.withLongTimeouts(new Kubeconfig(url, credentials.tls(), credentials.token()), "keelson",
+            timeout));
   }
 
   public ApiClient client(String url) {
@@ -78,12 +80,12 @@ public final class Servers implements AutoCloseable {
   }
 
   /** Adds the servers that a view names, for later queries. */
-  public void learn(ServerView view) {
+  public void addServersOf(ServerView view) {
     view.members().forEach(member -> member.apiUrl().ifPresent(this::transport));
   }
 
   /** Returns the first view that is {@code wanted}, or else one with a quorum, or else any. */
-  public Answer ask(Predicate<ServerView> wanted) throws InterruptedException {
+  public QueryResult queryStatus(Predicate<ServerView> wanted) throws InterruptedException {
     var done = new LinkedBlockingQueue<CompletableFuture<ServerView>>();
     for (var url : urls()) {
       var client = client(url);
@@ -99,7 +101,7 @@ public final class Servers implements AutoCloseable {
         best = best.filter(known -> known.hasQuorum() && !wanted.test(view)).or(() -> Optional.of(view));
       } catch (CompletionException failed) {
         failures.add(failure(failed));
-        if (failed.getCause() instanceof Unreachable silent && silent.getCause() instanceof Refusal refused
+        if (failed.getCause() instanceof Unreachable unreachable && unreachable.getCause() instanceof Refusal refused
             && refused.code() < 500 && refused.code() != 429) {
           refusal = Optional.of(refused);
         }
@@ -108,7 +110,7 @@ public final class Servers implements AutoCloseable {
     if (best.isEmpty() && refusal.isPresent()) {
       throw explain(refusal.get());
     }
-    return new Answer(best, failures.stream().sorted().toList());
+    return new QueryResult(best, failures.stream().sorted().toList());
   }
 
   private static UserError explain(Refusal refusal) {
@@ -138,8 +140,8 @@ public final class Servers implements AutoCloseable {
   }
 
   static String failure(CompletionException failed) {
-    if (failed.getCause() instanceof Unreachable silent) {
-      return String.valueOf(silent.getMessage());
+    if (failed.getCause() instanceof Unreachable unreachable) {
+      return String.valueOf(unreachable.getMessage());
     }
     throw failed;
   }

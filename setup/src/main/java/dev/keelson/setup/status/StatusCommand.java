@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
     },
     footer = {"", "Exit code: 0 healthy, 3 degraded, 4 down or timed out, 1 could not check."})
 public abstract class StatusCommand implements Callable<Integer> {
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration POLL = Duration.ofSeconds(1);
 
   @Spec
   private @Nullable CommandSpec spec;
@@ -83,7 +83,7 @@ public abstract class StatusCommand implements Callable<Integer> {
   private Report awaitHealth(PrintWriter err) throws IOException, InterruptedException {
     var end = SystemTime.CLOCK.instant().plus(maxWait);
     var shown = new AtomicReference<>("");
-    return Wait.forever().every(PAUSE).untilPresent(() -> {
+    return Wait.forever().every(POLL).untilPresent(() -> {
       var report = check();
       if (report.health() == Health.HEALTHY || !SystemTime.CLOCK.instant().isBefore(end)) {
         return Optional.of(report);

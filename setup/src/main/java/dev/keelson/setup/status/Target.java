@@ -42,9 +42,10 @@ public sealed interface Target {
    */
   default Servers connect(String consequence) throws IOException {
     return switch (this) {
-      case Kubeconfigs cluster -> Servers.of(cluster.files(), List.of(), Servers.PATIENT);
-      case Server server -> server.open(Servers.PATIENT);
-      case Node _ -> named(System.getenv()).orElseThrow(() -> new UserError("this machine is not a server, so it "
+      case Kubeconfigs cluster -> Servers.of(cluster.files(), List.of(), Servers.LONG_TIMEOUT);
+      case Server server -> server.open(Servers.LONG_TIMEOUT);
+      case Node _ -> fromEnvironment(System.getenv())
+          .orElseThrow(() -> new UserError("this machine is not a server, so it "
           + consequence + "; run the command on a server, or give --kubeconfig")).connect(consequence);
     };
   }
@@ -69,18 +70,18 @@ public sealed interface Target {
     }
     boolean denied = hidden || cluster.stream().flatMap(each -> each.files().stream())
         .anyMatch(file -> !Files.notExists(file) && !Files.isReadable(file));
-    return named(environment).orElseThrow(() -> new UserError(missing(denied, layout)));
+    return fromEnvironment(environment).orElseThrow(() -> new UserError(notFoundMessage(denied, layout)));
   }
 
   /** The first file of KUBECONFIG that exists, or else its first, so that the error names it. */
-  static Optional<Target> named(Map<String, String> environment) {
+  static Optional<Target> fromEnvironment(Map<String, String> environment) {
     var files = Stream.of(environment.getOrDefault("KUBECONFIG", "").split(":", -1)).filter(name -> !name.isEmpty())
         .map(Path::of).toList();
     return files.stream().filter(Files::exists).findFirst().or(() -> files.stream().findFirst())
         .map(Kubeconfigs::of);
   }
 
-  private static String missing(boolean hidden, MachineLayout layout) {
+  private static String notFoundMessage(boolean hidden, MachineLayout layout) {
     if (hidden) {
       return "only root can read the credentials on this machine; run the command with sudo, or give --kubeconfig";
     }

@@ -32,7 +32,7 @@ final class Bundle implements AutoCloseable {
   private static final String DIRECTORY = "keelson-support/";
 
   private final Path file;
-  private final Path draft;
+  private final Path temporary;
   private final TarArchiveOutputStream archive;
   private final Redactor redactor;
   private final Instant time;
@@ -46,12 +46,13 @@ final class Bundle implements AutoCloseable {
     this.redactor = redactor;
     this.time = time;
     try {
-      this.draft = Files.createTempFile(file.toAbsolutePath().getParent(), ".keelson-support-", ".part"); // mode 600
+      // Mode 600.
+      this.temporary = Files.createTempFile(file.toAbsolutePath().getParent(), ".keelson-support-", ".part");
     } catch (FileSystemException failed) {
-      throw new UserError("cannot write " + file + ": " + Causes.ofFile(failed), failed);
+      throw new UserError("cannot write " + file + ": " + Causes.describeFileError(failed), failed);
     }
-    draft.toFile().deleteOnExit(); // after Ctrl-C
-    this.archive = new TarArchiveOutputStream(new GZIPOutputStream(Files.newOutputStream(draft)), "UTF-8");
+    temporary.toFile().deleteOnExit(); // after Ctrl-C
+    this.archive = new TarArchiveOutputStream(new GZIPOutputStream(Files.newOutputStream(temporary)), "UTF-8");
     archive.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
   }
 
@@ -72,7 +73,7 @@ final class Bundle implements AutoCloseable {
   private void add(String name, Future<String> task, Duration timeout) throws IOException, InterruptedException {
     try {
       write(name, task.get());
-    } catch (CancellationException late) {
+    } catch (CancellationException timedOut) {
       missing.add(name + ": no result within " + timeout.toSeconds() + " s");
     } catch (ExecutionException failed) {
       missing.add(name + ": " + Causes.of(failed.getCause() == null ? failed : failed.getCause()));
@@ -101,13 +102,13 @@ final class Bundle implements AutoCloseable {
     } catch (IOException failed) {
       throw cannotWrite(failed);
     }
-    AtomicFile.commitNew(draft, file);
+    AtomicFile.commitNew(temporary, file);
     return missing.stream().map(redactor::redact).toList();
   }
 
   private UserError cannotWrite(IOException failed) {
     return new UserError("cannot write " + file + ": "
-        + Causes.ofFile(new FileSystemException(file.toString(), null, failed.getMessage())), failed);
+        + Causes.describeFileError(new FileSystemException(file.toString(), null, failed.getMessage())), failed);
   }
 
   @Override
@@ -117,6 +118,6 @@ final class Bundle implements AutoCloseable {
     } catch (IOException _) {
       // It is incomplete, and the cause has been reported.
     }
-    Files.deleteIfExists(draft);
+    Files.deleteIfExists(temporary);
   }
 }

@@ -36,12 +36,12 @@ final class ClusterParts {
     this.best = best;
   }
 
-  List<Part> ofServers() {
+  List<Part> serverParts() {
     var parts = new ArrayList<Part>();
     servers.forEach((url, server) -> {
       var name = url.replaceFirst(".*://", "").replaceAll("[^\\w.-]+", "_");
-      parts.add(new Part("metrics/server-" + name + ".txt", () -> page(server, "/metrics")));
-      parts.add(new Part("cluster/readyz-" + name + ".txt", () -> page(server, "/readyz?verbose")));
+      parts.add(new Part("metrics/server-" + name + ".txt", () -> fetch(server, "/metrics")));
+      parts.add(new Part("cluster/readyz-" + name + ".txt", () -> fetch(server, "/readyz?verbose")));
     });
     parts.add(new Part("cluster/members.json", () -> new RestClient(best).read(MemberRoutes.STATUS).toPrettyString()));
     parts.add(table("nodes", "/metadata/name", "/metadata/labels", "/spec/unschedulable", "/spec/taints",
@@ -54,12 +54,12 @@ final class ClusterParts {
   }
 
   /** The metrics of the first few nodes, beginning with those that are not Ready. */
-  List<Part> ofAgents() {
+  List<Part> agentParts() {
     try {
       return list("nodes").path("items").valueStream().map(Node::of)
           .sorted(Comparator.comparing(node -> node.status().isTrue("Ready"))).limit(AGENTS_MAX).map(Node::name)
           .map(name -> new Part("metrics/agent-" + name + ".txt",
-              () -> page(best, "/api/v1/nodes/" + name + "/proxy/metrics")))
+              () -> fetch(best, "/api/v1/nodes/" + name + "/proxy/metrics")))
           .toList();
     } catch (Refusal | Unreachable failed) {
       return List.of(Part.missing("metrics/agent-*.txt", "cannot list the nodes: " + failed.getMessage()));
@@ -67,7 +67,7 @@ final class ClusterParts {
   }
 
   /** The metrics of this machine's member, which are also served while the API server waits for a quorum. */
-  static Part ofStore(MachineConfig config) {
+  static Part storePart(MachineConfig config) {
     Callable<String> metrics = () -> {
       var url = Stream.of(config.server("listen-metrics-urls").orElse(""),
               config.server("listen-client-urls").orElse("http://localhost:2379"))
@@ -76,14 +76,14 @@ final class ClusterParts {
       try {
         // No timeouts: --timeout limits each part.
         return Part.head(new UrlClient(Duration.ZERO, Duration.ZERO).get(URI.create(url).resolve("/metrics")));
-      } catch (IOException silent) {
-        throw new IOException(url + ": " + Causes.ofConnection(silent), silent);
+      } catch (IOException unreachable) {
+        throw new IOException(url + ": " + Causes.describeConnectionError(unreachable), unreachable);
       }
     };
     return new Part("metrics/store.txt", metrics);
   }
 
-  private static String page(Transport server, String path) throws IOException {
+  private static String fetch(Transport server, String path) throws IOException {
     var response = server.open(new Transport.Request("GET", path, "", new byte[0]));
     return (response.status() == 200 ? "" : "HTTP " + response.status() + "\n") + Part.head(response.body());
   }

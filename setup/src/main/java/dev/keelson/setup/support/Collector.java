@@ -36,10 +36,11 @@ record Collector(
       bundle.add(reports, timeout);
       if (Files.exists(installation.adminKubeconfig())) {
         out.accept("Collecting metrics, nodes and events");
-        bundle.add(List.of(ClusterParts.ofStore(configuration.config())), timeout);
+        bundle.add(List.of(ClusterParts.storePart(configuration.config())), timeout);
         addCluster(bundle, new Target.Server(installation));
       } else {
-        missCluster(bundle, "only a server may read them, also this node's metrics; run the command on a server too");
+        addClusterAsMissing(bundle,
+            "only a server may read them, also this node's metrics; run the command on a server too");
       }
       bundle.finish().forEach(missing -> out.accept("Not collected: " + missing));
     }
@@ -52,35 +53,35 @@ record Collector(
     try {
       servers = target.open(timeout);
     } catch (IOException damaged) {
-      missCluster(bundle, Causes.of(damaged));
+      addClusterAsMissing(bundle, Causes.of(damaged));
       return;
     }
     try (servers) {
-      Servers.Answer answer;
+      Servers.QueryResult result;
       try {
-        answer = servers.ask(ServerView::hasQuorum);
+        result = servers.queryStatus(ServerView::hasQuorum);
       } catch (UserError refused) {
-        missCluster(bundle, Causes.of(refused));
+        addClusterAsMissing(bundle, Causes.of(refused));
         return;
       }
-      if (answer.view().isEmpty()) {
-        missCluster(bundle, "no server responds (" + String.join("; ", answer.failures()) + ")");
+      if (result.view().isEmpty()) {
+        addClusterAsMissing(bundle, "no server responds (" + String.join("; ", result.failures()) + ")");
         return;
       }
-      var view = answer.view().get();
+      var view = result.view().get();
       var transports = new TreeMap<String, Transport>();
       view.members().forEach(member -> member.apiUrl().ifPresent(url -> transports.put(url, servers.transport(url))));
       if (transports.isEmpty()) {
         transports.put(view.url(), servers.transport(view.url()));
       }
       var parts = new ClusterParts(transports, servers.transport(view.url()));
-      bundle.add(parts.ofServers(), timeout);
-      bundle.add(view.hasQuorum() ? parts.ofAgents()
+      bundle.add(parts.serverParts(), timeout);
+      bundle.add(view.hasQuorum() ? parts.agentParts()
           : List.of(Part.missing("metrics/agent-*.txt", view.quorumProblem())), timeout);
     }
   }
 
-  private void missCluster(Bundle bundle, String reason) throws IOException, InterruptedException {
+  private void addClusterAsMissing(Bundle bundle, String reason) throws IOException, InterruptedException {
     bundle.add(List.of(Part.missing("metrics and objects of the cluster", reason)), timeout);
   }
 }

@@ -64,7 +64,7 @@ final class Configuration {
       addVariables(unit.fileName().replace(".service", ""));
     }
     List.of(layout.configDirectory(), installation.certDir(), installation.agentData().resolve("pki"))
-        .forEach(directory -> secrets.addAll(SecretFiles.below(directory)));
+        .forEach(directory -> secrets.addAll(SecretFiles.readDirectory(directory)));
   }
 
   /** Returns the configuration, which has no settings if the files are invalid. */
@@ -106,7 +106,7 @@ final class Configuration {
       return Redactor.MARK;
     }
     if (key.isPath() && !key.name().endsWith("log-path")) {
-      value.items().forEach(file -> secrets.addAll(SecretFiles.in(layout.root().resolve(file), key.name())));
+      value.items().forEach(file -> secrets.addAll(SecretFiles.readFile(layout.root().resolve(file), key.name())));
     }
     var text = value.text();
     for (var item : value.items()) {

@@ -78,7 +78,7 @@ final class MachineParts {
   /** Keeps only recognized log lines: audit events can contain Secrets, and journald splits them unrecognizably. */
   private static String logLines(String journal) {
     return journal.lines().map(line -> line + "\n")
-        .filter(line -> line.equals(Part.CUT) || LOG_LINE.matcher(line).lookingAt())
+        .filter(line -> line.equals(Part.TRUNCATION_NOTE) || LOG_LINE.matcher(line).lookingAt())
         .collect(Collectors.joining("", "[only log lines: this journal also has the audit log]\n", ""));
   }
 
@@ -87,7 +87,7 @@ final class MachineParts {
       long start = Math.max(0, channel.size() - Part.SIZE_MAX);
       var bytes = Channels.newInputStream(channel.position(start)).readNBytes(Part.SIZE_MAX);
       var text = new String(bytes, StandardCharsets.UTF_8);
-      return start == 0 ? text : Part.CUT + text.substring(text.indexOf('\n') + 1);
+      return start == 0 ? text : Part.TRUNCATION_NOTE + text.substring(text.indexOf('\n') + 1);
     }
   }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.Callable;
 record Part(String name, Callable<String> content) {
   /** The size limit of each file, before compression. */
   static final int SIZE_MAX = 8 << 20;
-  static final String CUT = "[cut at " + (SIZE_MAX >> 20) + " MiB]\n";
+  static final String TRUNCATION_NOTE = "[cut at " + (SIZE_MAX >> 20) + " MiB]\n";
 
   static Part missing(String name, String reason) {
     return new Part(name, () -> {
@@ -25,7 +25,7 @@ record Part(String name, Callable<String> content) {
   static String head(InputStream stream) throws IOException {
     try (stream) {
       var text = new String(stream.readNBytes(SIZE_MAX), StandardCharsets.UTF_8);
-      return stream.read() < 0 ? text : text.substring(0, text.lastIndexOf('\n') + 1) + CUT;
+      return stream.read() < 0 ? text : text.substring(0, text.lastIndexOf('\n') + 1) + TRUNCATION_NOTE;
     }
   }
 }

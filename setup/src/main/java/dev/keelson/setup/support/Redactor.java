@@ -22,7 +22,7 @@ final class Redactor {
       + "|(?:secret|access|api|private)[-_]?key(?:[-_]?id)?)";
 
   /** The patterns of secrets. Group 1 of each is kept. */
-  private static final List<Pattern> FORMS = List.of(
+  private static final List<Pattern> SECRET_PATTERNS = List.of(
       Pattern.compile("(-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----)[A-Za-z0-9+/=\\s\\\\]*+"),
       // A password with a slash, unlike a port and a path with an @.
       Pattern.compile("(://)[^\\s/\":@\\[]{1,256}+:(?!\\d{1,5}/)[^\\s\"]{1,512}(?=@)"),
@@ -52,8 +52,8 @@ final class Redactor {
 
   String redact(String text) {
     var result = withoutKnown(text);
-    for (var form : FORMS) {
-      result = form.matcher(result).replaceAll("$1" + MARK);
+    for (var pattern : SECRET_PATTERNS) {
+      result = pattern.matcher(result).replaceAll("$1" + MARK);
     }
     return result;
   }

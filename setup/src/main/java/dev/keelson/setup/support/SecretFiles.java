@@ -18,11 +18,12 @@ final class SecretFiles {
   private SecretFiles() {}
 
   /** Returns the secrets in the files of a directory and its subdirectories. */
-  static List<String> below(Path directory) {
+  static List<String> readDirectory(Path directory) {
     var secrets = new ArrayList<String>();
     try {
       for (var entry : OwnedFiles.entries(directory)) {
-        secrets.addAll(Files.isDirectory(entry) && !Files.isSymbolicLink(entry) ? below(entry) : in(entry, ""));
+        secrets.addAll(Files.isDirectory(entry) && !Files.isSymbolicLink(entry) ? readDirectory(entry)
+            : readFile(entry, ""));
       }
     } catch (IOException _) {
       // The server cannot read it either, so it has logged none of it.
@@ -31,7 +32,7 @@ final class SecretFiles {
   }
 
   /** @param key the setting that names the file, or empty */
-  static List<String> in(Path file, String key) {
+  static List<String> readFile(Path file, String key) {
     String text;
     try {
       text = Files.isRegularFile(file) ? TextFile.textIfExists(file) : "";

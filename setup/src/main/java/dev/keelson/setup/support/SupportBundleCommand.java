@@ -93,7 +93,7 @@ public final class SupportBundleCommand implements Callable<Integer> {
   }
 
   static String output(List<String> words) throws IOException, InterruptedException {
-    var process = Tools.HERE.start(words.toArray(String[]::new));
+    var process = Tools.HOST.start(words.toArray(String[]::new));
     // Reading a pipe cannot be interrupted, so another thread reads, and this one ends the process.
     var reading = new FutureTask<>(() -> Part.head(process.getInputStream()));
     Threads.startPlatform("output of " + words.getFirst(), reading);

@@ -39,10 +39,10 @@ import java.util.function.Predicate;
 
 /** Sends requests to whichever server responds, because they restart in turn. Only the command's thread uses it. */
 final class UpgradeClient {
-  private static final Duration PAUSE = Duration.ofSeconds(1);
-  private static final Duration REQUEST_MAX = Duration.ofMinutes(1);
+  private static final Duration POLL = Duration.ofSeconds(1);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(1);
   /** A cluster's only server does not respond until it has started, or has rolled back. */
-  private static final Duration SILENCE_MAX = Duration.ofMinutes(30);
+  private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(30);
 
   private final Servers servers;
   /** The servers' URLs, starting with the one that responded last. */
@@ -57,32 +57,32 @@ final class UpgradeClient {
 
   static UpgradeClient connect(Servers servers, Installation installation, boolean needsQuorum,
       List<OfferedPackage> packages, Consumer<String> out) throws IOException, InterruptedException {
-    var answer = servers.ask(ServerView::hasQuorum);
-    if (needsQuorum && answer.view().filter(ServerView::hasQuorum).isEmpty()) {
-      throw new UserError(answer.view().map(ServerView::quorumProblem).orElseGet(
-          () -> "no server responds (" + String.join("; ", answer.failures()) + ")") + ": see \"keelson status\"");
+    var result = servers.queryStatus(ServerView::hasQuorum);
+    if (needsQuorum && result.view().filter(ServerView::hasQuorum).isEmpty()) {
+      throw new UserError(result.view().map(ServerView::quorumProblem).orElseGet(
+          () -> "no server responds (" + String.join("; ", result.failures()) + ")") + ": see \"keelson status\"");
     }
     // This happens when the command runs from an unpacked archive. None of these servers can plan an upgrade.
-    var members = answer.view().map(view -> MemberHealth.of(view, SystemTime.CLOCK.instant())).orElse(List.of());
+    var members = result.view().map(view -> MemberHealth.of(view, SystemTime.CLOCK.instant())).orElse(List.of());
     if (!members.isEmpty() && members.stream().allMatch(each -> each.version().equals(EarlierServers.LAST_RELEASE))) {
       throw EarlierServers.refusal(members.stream().map(each -> each.member().name()).toList(), packages);
     }
     var urls = new LinkedHashSet<>(List.of(Kubeconfig.read(installation.adminKubeconfig()).server()));
-    answer.view().ifPresent(view -> view.members().forEach(member -> member.apiUrl().ifPresent(urls::add)));
+    result.view().ifPresent(view -> view.members().forEach(member -> member.apiUrl().ifPresent(urls::add)));
     urls.addAll(installation.knownServers());
     return new UpgradeClient(servers, new ArrayList<>(urls), out);
   }
 
   Optional<Upgrade> current() throws InterruptedException {
-    return call(client -> client.read(UpgradeRoutes.PATH), REQUEST_MAX);
+    return call(client -> client.read(UpgradeRoutes.PATH), REQUEST_TIMEOUT);
   }
 
   Upgrade send(UpgradeRequest request) throws InterruptedException {
-    return call(client -> client.post(UpgradeRoutes.PATH, RecordJson.write(request)), REQUEST_MAX).orElseThrow();
+    return call(client -> client.post(UpgradeRoutes.PATH, RecordJson.write(request)), REQUEST_TIMEOUT).orElseThrow();
   }
 
   Upgrade cancel() throws InterruptedException {
-    return call(client -> client.post(UpgradeRoutes.CANCEL, RecordJson.write(Map.of())), REQUEST_MAX).orElseThrow();
+    return call(client -> client.post(UpgradeRoutes.CANCEL, RecordJson.write(Map.of())), REQUEST_TIMEOUT).orElseThrow();
   }
 
   void upload(Path source, OfferedPackage offered) throws IOException, InterruptedException {
@@ -98,7 +98,7 @@ final class UpgradeClient {
     }
     var isFirst = new AtomicBoolean(true);
     var shown = new HashSet<String>();
-    var _ = Wait.forever().every(PAUSE).until(() -> show(isFirst.getAndSet(false) ? started : reload(started), shown));
+    var _ = Wait.forever().every(POLL).until(() -> show(isFirst.getAndSet(false) ? started : reload(started), shown));
   }
 
   /** Prints the lines that are new since the last call, and returns whether the upgrade has stopped running. */
@@ -115,7 +115,8 @@ final class UpgradeClient {
   }
 
   private Upgrade reload(Upgrade started) throws InterruptedException {
-    return call(client -> client.read(UpgradeRoutes.PATH), SILENCE_MAX).filter(next -> next.id().equals(started.id()))
+    return call(client -> client.read(UpgradeRoutes.PATH), RESTART_TIMEOUT)
+        .filter(next -> next.id().equals(started.id()))
         .orElseThrow(() -> new UserError("the " + started.title() + " was replaced: run \"keelson upgrade\" to see"
             + " the current one"));
   }
@@ -124,12 +125,12 @@ final class UpgradeClient {
   private Optional<Upgrade> call(Function<RestClient, JsonNode> request, Duration limit) throws InterruptedException {
     long start = SystemTime.CLOCK.monotonicNanos();
     var failures = new AtomicInteger();
-    return Wait.forever().every(PAUSE).retrying(UpgradeClient::isTransient, () -> {
+    return Wait.forever().every(POLL).retrying(UpgradeClient::isTransient, () -> {
       try {
         return UpgradeRoutes.decode(request.apply(new RestClient(servers.transport(urls.getFirst()))));
       } catch (Refusal | Unreachable failed) {
         if (isTransient(failed)) {
-          turnToNextServer(failed, failures.incrementAndGet(),
+          switchServer(failed, failures.incrementAndGet(),
               SystemTime.CLOCK.monotonicNanos() - start > limit.toNanos());
         }
         throw failed;
@@ -143,7 +144,7 @@ final class UpgradeClient {
   }
 
   /** Gives up only when the time is over and every server has been tried. */
-  private void turnToNextServer(Exception failed, int failures, boolean isOverdue) {
+  private void switchServer(Exception failed, int failures, boolean isOverdue) {
     if (failures >= urls.size() && isOverdue) {
       throw new UserError("no server of this release responds (" + failed.getMessage() + "): see \"keelson"
           + " status\", and then run \"keelson upgrade\" to see whether an upgrade is running", failed);

@@ -75,7 +75,7 @@ public final class UpgradeCommand implements Callable<Integer> {
     OpenJars.keep(ClassLoader.getSystemClassLoader());
     var server = server();
     var packages = readPackages();
-    try (var servers = server.open(Servers.PATIENT)) {
+    try (var servers = server.open(Servers.LONG_TIMEOUT)) {
       var client = UpgradeClient.connect(servers, server.installation(), starts || cancel,
           List.copyOf(packages.keySet()), this::print);
       if (cancel) {
@@ -129,7 +129,7 @@ public final class UpgradeCommand implements Callable<Integer> {
       print("Nothing was changed.");
       return;
     }
-    if (plan.continues()) {
+    if (plan.isInProgress()) {
       if (!"off".equals(System.getenv("KEELSON_BACKUP"))) {
         BackupCommand.saveBeforeUpgrade(this::print);
       }

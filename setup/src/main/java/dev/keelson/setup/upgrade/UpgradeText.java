@@ -24,9 +24,9 @@ final class UpgradeText {
     if (servers.size() == 1 && servers.getFirst().state() == State.STAGING) {
       lines.add("The cluster has one server, so the API is down while it restarts. Pods keep running.");
     }
-    if (!plan.in(State.MANUAL).isEmpty() && !plan.rollback()) {
-      lines.add(plan.in(State.MANUAL).stream().map(step -> step.machine().name()).collect(Collectors.joining(", then ",
-          "To upgrade by hand, copy the package to ", ", and run there:")));
+    if (!plan.stepsIn(State.MANUAL).isEmpty() && !plan.rollback()) {
+      lines.add(plan.stepsIn(State.MANUAL).stream().map(step -> step.machine().name())
+          .collect(Collectors.joining(", then ", "To upgrade by hand, copy the package to ", ", and run there:")));
       plan.packages().forEach(offered -> lines.add("  " + offered.installCommand()));
       lines.add("Before the next machine, run on a server:");
       lines.add("  sudo keelson status --wait=5m");
@@ -48,14 +48,14 @@ final class UpgradeText {
     var lines = new ArrayList<String>();
     for (var step : plan.steps()) {
       boolean changed = step.state() == State.DONE && !step.from().equals(plan.version());
-      if (changed || (step.state() == State.INSTALLING && plan.continues())) {
+      if (changed || (step.state() == State.INSTALLING && plan.isInProgress())) {
         lines.add(step.machine().name() + ": installing " + plan.version());
       }
       if (changed) {
         lines.add(step.machine().name() + ": runs " + plan.version());
       }
     }
-    if (plan.continues() && !plan.in(State.STAGING).isEmpty()) {
+    if (plan.isInProgress() && !plan.stepsIn(State.STAGING).isEmpty()) {
       lines.add("Waiting for the machines to check version " + plan.version());
     }
     if (!plan.waitingFor().isEmpty()) {
@@ -67,21 +67,22 @@ final class UpgradeText {
   /** Returns the result of a finished plan. Throws a UserError if it has failed or was cancelled. */
   static List<String> result(Upgrade plan) {
     if (plan.cancelled() || plan.failure().isPresent()) {
-      int done = plan.in(State.DONE).size();
+      int done = plan.stepsIn(State.DONE).size();
       throw new UserError("the " + plan.title() + " " + plan.failure().orElse("was cancelled") + "\n" + done + " of "
           + plan.steps().size() + " machines have reached that version. To try again, run \"keelson upgrade "
           + (plan.rollback() ? "--rollback" : "PACKAGE...") + "\""
           + (done == 0 || plan.rollback() ? "." : "; to go back, \"keelson upgrade --rollback\"."));
     }
     var lines = new ArrayList<String>();
-    plan.in(State.OFF).forEach(step ->
+    plan.stepsIn(State.OFF).forEach(step ->
         lines.add(step.machine().name() + " is off, and gets " + plan.version() + " when it returns."));
-    plan.in(State.MANUAL).forEach(step -> lines.add(step.machine().name() + " is left to you: " + step.note() + "."));
+    plan.stepsIn(State.MANUAL)
+        .forEach(step -> lines.add(step.machine().name() + " is left to you: " + step.note() + "."));
     return lines.isEmpty() ? List.of("All machines run " + plan.version() + ".") : lines;
   }
 
   static List<String> cancelled(Upgrade plan) {
-    return Stream.concat(Stream.of("Cancelled the " + plan.title() + "."), plan.in(State.INSTALLING).stream()
+    return Stream.concat(Stream.of("Cancelled the " + plan.title() + "."), plan.stepsIn(State.INSTALLING).stream()
         .map(step -> "If " + step.machine().name() + " has begun to install it, it finishes that.")).toList();
   }
 }

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.operations.restore.volume.ClaimBackups;
-import dev.keelson.orchestrator.operations.restore.volume.Holdings;
+import dev.keelson.orchestrator.operations.restore.volume.NodeInventories;
 import dev.keelson.orchestrator.operations.restore.volume.PlacedCopy;
 import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
@@ -36,11 +36,11 @@ record Listing(List<Row> volumes, List<SetAside> setAside, List<OtherCopy> other
   record OtherCopy(String claim, String volume, String node, String path, long usedBytes, String state) {}
 
   static Listing read(RestClient client) {
-    var holdings = Holdings.read(client);
-    return of(client.list(PersistentVolume.TYPE, Selection.ALL), new Catalog(client).all(), holdings);
+    var inventories = NodeInventories.read(client);
+    return of(client.list(PersistentVolume.TYPE, Selection.ALL), new Catalog(client).all(), inventories);
   }
 
-  static Listing of(List<PersistentVolume> volumes, List<BackupRecord> catalog, Holdings holdings) {
+  static Listing of(List<PersistentVolume> volumes, List<BackupRecord> catalog, NodeInventories inventories) {
     var rows = new HashMap<String, Row>();
     for (var record : catalog) {
       record.copies().stream().findFirst().ifPresent(last -> rows.put(record.volume(), new Row(
@@ -50,17 +50,17 @@ record Listing(List<Row> volumes, List<SetAside> setAside, List<OtherCopy> other
       var name = volume.name();
       PersistentVolumes.localNode(volume).ifPresent(node -> rows.put(name, new Row(
           PersistentVolumes.claim(volume).toString(), name,
-          node, PersistentVolumes.capacity(volume).value(), holdings.used(node, name).orElse(-1L),
-          Optional.ofNullable(rows.get(name)).map(Row::lastBackup).orElse(""), state(volume, node, holdings))));
+          node, PersistentVolumes.capacity(volume).value(), inventories.usedBytes(node, name).orElse(-1L),
+          Optional.ofNullable(rows.get(name)).map(Row::lastBackup).orElse(""), state(volume, node, inventories))));
     }
     return new Listing(
         rows.values().stream().sorted(Comparator.comparing(Row::claim).thenComparing(Row::volume)).toList(),
-        new TreeMap<>(holdings.inventories()).entrySet().stream()
+        new TreeMap<>(inventories.inventories()).entrySet().stream()
             .flatMap(each -> each.getValue().setAside().stream().map(path -> new SetAside(each.getKey(), path)))
             .toList(),
-        holdings.copies().stream().flatMap(each -> other(each, Optional.ofNullable(rows.get(each.copy().volume()))))
+        inventories.copies().stream().flatMap(each -> other(each, Optional.ofNullable(rows.get(each.copy().volume()))))
             .sorted(Comparator.comparing(OtherCopy::claim)).toList(),
-        Stream.concat(holdings.down().stream(), holdings.failures().keySet().stream()).sorted().toList());
+        Stream.concat(inventories.down().stream(), inventories.failures().keySet().stream()).sorted().toList());
   }
 
   private static Stream<OtherCopy> other(PlacedCopy placed, Optional<Row> row) {
@@ -77,13 +77,13 @@ record Listing(List<Row> volumes, List<SetAside> setAside, List<OtherCopy> other
         }));
   }
 
-  private static String state(PersistentVolume volume, String node, Holdings holdings) {
+  private static String state(PersistentVolume volume, String node, NodeInventories inventories) {
     var transfer = Transfer.running(volume);
     if (transfer.isPresent()) {
       return transfer.get().isMove() ? "Moving" : "Restoring";
     }
-    if (holdings.used(node, volume.name()).isEmpty()) {
-      return holdings.isSilent(node) ? "Unreachable" : "Missing";
+    if (inventories.usedBytes(node, volume.name()).isEmpty()) {
+      return inventories.isUnresponsive(node) ? "Unreachable" : "Missing";
     }
     return volume.status().phaseText().equals("Released") ? "Released" : "Ready";
   }
@@ -123,6 +123,6 @@ record Listing(List<Row> volumes, List<SetAside> setAside, List<OtherCopy> other
   }
 
   private static String size(long bytes) {
-    return bytes < 0 ? "" : PlacedCopy.size(bytes);
+    return bytes < 0 ? "" : PlacedCopy.formatSize(bytes);
   }
 }

@@ -6,9 +6,9 @@ import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.operations.backup.volume.VolumeFlags;
+import dev.keelson.orchestrator.operations.restore.volume.BackupSelector;
+import dev.keelson.orchestrator.operations.restore.volume.ClaimRestorer;
 import dev.keelson.orchestrator.operations.restore.volume.MissingVolumes;
-import dev.keelson.orchestrator.operations.restore.volume.Restoring;
-import dev.keelson.orchestrator.operations.restore.volume.Wanted;
 import dev.keelson.setup.machine.MachineLayout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,7 +76,8 @@ final class RestoreVolumeCommand implements Callable<Integer> {
       description = "The node that gets the data (default: the volume's, or else the one with the most room).")
   private @Nullable String node;
 
-  @Option(names = "--backup-volumes-repository", paramLabel = "DIR|URL", converter = VolumeFlags.Base.class,
+  @Option(names = "--backup-volumes-repository", paramLabel = "DIR|URL",
+      converter = VolumeFlags.LocationConverter.class,
       description = "Location of the restic repositories (default: where the backup was saved).")
   private @Nullable String repository;
 
@@ -93,17 +94,17 @@ final class RestoreVolumeCommand implements Callable<Integer> {
     var volumes = requireNonNull(parent);
     var wanted = wanted();
     volumes.run(client -> {
-      var restoring =
-          new Restoring(client, s3.or(configured()), Optional.ofNullable(repository), allowsOlder, volumes::print);
+      var restorer =
+          new ClaimRestorer(client, s3.or(configured()), Optional.ofNullable(repository), allowsOlder, volumes::print);
       if (claim == null) {
-        new MissingVolumes(restoring, SystemTime.CLOCK).restore();
+        new MissingVolumes(restorer, SystemTime.CLOCK).restore();
         return;
       }
       var key = VolumesCommand.claim(claim, "default");
       if (copy != null) {
-        restoring.adopt(key, copy);
+        restorer.adopt(key, copy);
       } else {
-        restoring.restore(key, wanted, Optional.ofNullable(into).map(to -> VolumesCommand.claim(to, key.namespace())),
+        restorer.restore(key, wanted, Optional.ofNullable(into).map(to -> VolumesCommand.claim(to, key.namespace())),
             node == null ? "" : VolumesCommand.node(node));
       }
     });
@@ -112,16 +113,16 @@ final class RestoreVolumeCommand implements Callable<Integer> {
 
   private void checkFlags() {
     if (missing && isAnyGiven(claim, time, snapshot, copy, into, node)) {
-      throw mistake("--missing cannot be combined with CLAIM, --time, --snapshot, --from-copy, --to or --node");
+      throw usageError("--missing cannot be combined with CLAIM, --time, --snapshot, --from-copy, --to or --node");
     }
     if (!missing && claim == null) {
-      throw mistake("give a claim, or --missing");
+      throw usageError("give a claim, or --missing");
     }
     if (time != null && snapshot != null) {
-      throw mistake("--time cannot be combined with --snapshot");
+      throw usageError("--time cannot be combined with --snapshot");
     }
     if (copy != null && (allowsOlder || isAnyGiven(time, snapshot, into, node, repository))) {
-      throw mistake("--from-copy cannot be combined with --to, --node or flags that choose a backup");
+      throw usageError("--from-copy cannot be combined with --to, --node or flags that choose a backup");
     }
   }
 
@@ -129,16 +130,17 @@ final class RestoreVolumeCommand implements Callable<Integer> {
     return Stream.of(values).anyMatch(Objects::nonNull);
   }
 
-  private ParameterException mistake(String text) {
+  private ParameterException usageError(String text) {
     return new ParameterException(requireNonNull(spec).commandLine(), text);
   }
 
-  private Wanted wanted() {
+  private BackupSelector wanted() {
     if (snapshot != null) {
       return VolumesCommand.snapshot(snapshot);
     }
     try {
-      return time == null ? new Wanted.Newest() : new Wanted.Until(OffsetDateTime.parse(time).toInstant());
+      return time == null ? new BackupSelector.Newest()
+          : new BackupSelector.Until(OffsetDateTime.parse(time).toInstant());
     } catch (DateTimeParseException malformed) {
       throw new UserError("--time=" + time + " is not a time with a zone: write it as 2027-01-31T12:00:00Z", malformed);
     }
@@ -147,7 +149,7 @@ final class RestoreVolumeCommand implements Callable<Integer> {
   /** Reads the S3 settings. Skips this server's file with --kubeconfig, to keep credentials from other clusters. */
   private S3Flags configured() {
     return Optional.ofNullable(config).or(() -> Optional.of(MachineLayout.SYSTEM.config())
-            .filter(usual -> !requireNonNull(parent).namesCluster() && Files.isReadable(usual)))
+            .filter(defaultConfig -> !requireNonNull(parent).namesCluster() && Files.isReadable(defaultConfig)))
         .map(ServerVolumes::s3Settings).orElseGet(S3Flags::new);
   }
 }

@@ -9,9 +9,9 @@ import dev.keelson.orchestrator.client.https.ServerRing;
 import dev.keelson.orchestrator.operations.backup.ScheduleFlags;
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
+import dev.keelson.orchestrator.operations.restore.volume.ClaimRestorer;
 import dev.keelson.orchestrator.operations.restore.volume.MissingVolumes;
 import dev.keelson.orchestrator.operations.restore.volume.RestoredBackup;
-import dev.keelson.orchestrator.operations.restore.volume.Restoring;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.setup.config.MachineConfig;
 import dev.keelson.setup.config.Program;
@@ -31,15 +31,15 @@ public final class ServerVolumes {
   private ServerVolumes() {}
 
   /** Records in the cluster which backup its store comes from, for later restores of volumes. */
-  public static void note(Manifest restored, Consumer<String> out) throws IOException {
+  public static void recordBackup(Manifest restored, Consumer<String> out) throws IOException {
     var kubeconfig = Installation.read(MachineLayout.SYSTEM).adminKubeconfig();
     try (var server = ServerRing.read(List.of(kubeconfig), "keelson")) {
-      note(new RestClient(server), restored, out);
+      recordBackup(new RestClient(server), restored, out);
     }
   }
 
   /** After a disaster, an admission webhook that is down may refuse the write. */
-  static void note(RestClient client, Manifest restored, Consumer<String> out) {
+  static void recordBackup(RestClient client, Manifest restored, Consumer<String> out) {
     try {
       new RestoredBackup(client).record(restored);
     } catch (Refusal | Unreachable failed) {
@@ -54,7 +54,7 @@ public final class ServerVolumes {
     var layout = MachineLayout.SYSTEM;
     var settings = s3.or(s3Settings(layout.config()));
     try (var server = ServerRing.read(List.of(Installation.read(layout).adminKubeconfig()), "keelson")) {
-      new MissingVolumes(new Restoring(new RestClient(server), settings, base, allowsOlder, out), SystemTime.CLOCK,
+      new MissingVolumes(new ClaimRestorer(new RestClient(server), settings, base, allowsOlder, out), SystemTime.CLOCK,
           Optional.of(restored)).restore();
     } catch (Refusal | Unreachable failed) {
       throw new UserError("the cluster is restored, but not its volumes (" + Causes.of(failed) + "): run \"keelson"
@@ -65,6 +65,6 @@ public final class ServerVolumes {
   static S3Flags s3Settings(Path config) {
     var settings = MachineConfig.read(config);
     settings.check(Program.SERVER);
-    return ScheduleFlags.among(settings.flags(Program.SERVER)).targets().s3();
+    return ScheduleFlags.parseFrom(settings.flags(Program.SERVER)).targets().s3();
   }
 }

@@ -7,11 +7,11 @@ import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.LearnedServers;
 import dev.keelson.orchestrator.client.https.ServerRing;
 import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.operations.restore.volume.BackupSelector;
 import dev.keelson.orchestrator.operations.restore.volume.ClaimBackups;
-import dev.keelson.orchestrator.operations.restore.volume.Wanted;
 import dev.keelson.orchestrator.operations.volume.Catalog;
-import dev.keelson.orchestrator.operations.volume.Moving;
 import dev.keelson.orchestrator.operations.volume.Transfers;
+import dev.keelson.orchestrator.operations.volume.VolumeMover;
 import dev.keelson.orchestrator.value.Names;
 import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.serving.log.Logs;
@@ -109,7 +109,7 @@ public abstract class VolumesCommand implements Callable<Integer> {
       @Parameters(paramLabel = "NODE", description = "The node that gets the data.") String node)
       throws IOException, InterruptedException {
     var key = claim(claim, "default");
-    run(client -> new Moving(client, this::print).move(key, node(node)));
+    run(client -> new VolumeMover(client, this::print).move(key, node(node)));
   }
 
   @Command(name = "cancel", mixinStandardHelpOptions = true,
@@ -124,21 +124,21 @@ public abstract class VolumesCommand implements Callable<Integer> {
   static ObjectKey claim(String text, String namespace) {
     int slash = text.indexOf('/');
     var key = new ObjectKey(slash < 0 ? namespace : text.substring(0, slash), text.substring(slash + 1));
-    if (!Names.label(key.namespace()).isEmpty() || !Names.subdomain(key.name()).isEmpty()) {
+    if (!Names.labelErrors(key.namespace()).isEmpty() || !Names.subdomainErrors(key.name()).isEmpty()) {
       throw new UserError("\"" + text + "\" is not the name of a claim: write it as NAMESPACE/NAME");
     }
     return key;
   }
 
-  static Wanted snapshot(String id) {
+  static BackupSelector snapshot(String id) {
     if (id.isEmpty()) {
       throw new UserError("--snapshot is empty: \"keelson volumes backups\" lists the snapshots");
     }
-    return new Wanted.Snapshot(id);
+    return new BackupSelector.Snapshot(id);
   }
 
   static String node(String name) {
-    if (!Names.subdomain(name).isEmpty()) {
+    if (!Names.subdomainErrors(name).isEmpty()) {
       throw new UserError("\"" + name + "\" is not the name of a node: \"keelson status\" lists them");
     }
     return name;
@@ -172,7 +172,8 @@ public abstract class VolumesCommand implements Callable<Integer> {
         others.set(installation.knownServers());
         yield ServerRing.read(List.of(installation.adminKubeconfig()), others, "keelson");
       }
-      case Target.Node _ -> open(Target.named(System.getenv()).orElseThrow(() -> new UserError("this machine is not a"
+      case Target.Node _ ->
+          open(Target.fromEnvironment(System.getenv()).orElseThrow(() -> new UserError("this machine is not a"
           + " server, so it cannot manage volumes; run the command on a server, or give --kubeconfig")));
     };
   }

@@ -36,7 +36,7 @@ final class FakeApi implements Transport {
   }
 
   @Override
-  public Answer send(Request request) {
+  public Response send(Request request) {
     var path = request.target().replaceFirst("\\?.*", "");
     if (request.method().equals("PATCH")) {
       return apply(path, request);
@@ -74,7 +74,7 @@ final class FakeApi implements Transport {
   }
 
   /** One document for both the group and its version. */
-  private Answer discover(String group) {
+  private Response discover(String group) {
     var document = Yaml.object("{versions: [{groupVersion: " + group + "/v1}], resources: []}");
     var types = new ArrayList<>(ResourceTypes.ALL);
     types.add(new ResourceType("apiextensions.k8s.io", "v1", "customresourcedefinitions", "CustomResourceDefinition"));
@@ -87,7 +87,7 @@ final class FakeApi implements Transport {
     return answer(200, document);
   }
 
-  private Answer apply(String path, Request request) {
+  private Response apply(String path, Request request) {
     assertEquals("application/apply-patch+yaml", request.contentType());
     var object = Yaml.object(new String(request.body(), UTF_8));
     var kind = object.path("kind").asText();
@@ -106,12 +106,12 @@ final class FakeApi implements Transport {
     return answer(200, object);
   }
 
-  private static Answer answer(int code, ObjectNode body) {
-    return new Answer(code, body.toString().getBytes(UTF_8));
+  private static Response answer(int code, ObjectNode body) {
+    return new Response(code, body.toString().getBytes(UTF_8));
   }
 
   @Override
-  public Flow open(Request request) {
+  public StreamingResponse open(Request request) {
     throw new AssertionError("unexpected watch: " + request.target());
   }
 }

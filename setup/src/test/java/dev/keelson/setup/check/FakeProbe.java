@@ -81,7 +81,7 @@ public class FakeProbe implements Probe {
   }
 
   @Override
-  public Optional<String> listener(InetSocketAddress address) {
+  public Optional<String> portOwner(InetSocketAddress address) {
     return Optional.ofNullable(listeners.get(address.getPort()));
   }
 

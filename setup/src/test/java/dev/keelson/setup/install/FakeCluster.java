@@ -2,7 +2,7 @@ package dev.keelson.setup.install;
 
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
-import dev.keelson.orchestrator.pki.CertificateForm;
+import dev.keelson.orchestrator.pki.CertificateSpec;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;
@@ -68,7 +68,7 @@ final class FakeCluster {
   void writeKubeconfig(Path file, String user) throws IOException {
     Files.createDirectories(file.resolveSibling("."));
     pki.ensureKubeconfig(
-        file, "https://10.0.0.1:6443", keys, CertificateForm.client(user, List.of(), Duration.ofDays(365)));
+        file, "https://10.0.0.1:6443", keys, CertificateSpec.client(user, List.of(), Duration.ofDays(365)));
   }
 
   /** Registers a token, and returns it with a server's URL. */

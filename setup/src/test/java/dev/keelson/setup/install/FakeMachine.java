@@ -225,7 +225,7 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
   }
 
   private void register(JoinToken token) {
-    cluster.tokens.put(token.bearer(), now().plus(JoinLines.NODE_TOKEN_LIFETIME));
+    cluster.tokens.put(token.bearer(), now().plus(JoinInstructions.NODE_TOKEN_LIFETIME));
   }
 
   @Override
@@ -278,13 +278,13 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
   }
 
   @Override
-  public void moveMember(Verified verified, String id, List<String> peerUrls) {
+  public void updatePeerUrls(Verified verified, String id, List<String> peerUrls) {
     cluster.members.replace(id, peerUrls);
     changed("move member");
   }
 
   @Override
-  public Optional<Integer> majority(MachineFiles files) {
+  public Optional<Integer> sizeIfQuorate(MachineFiles files) {
     return Optional.of(cluster.members.size()).filter(_ -> cluster.hasMajority);
   }
 

@@ -12,7 +12,7 @@ import dev.keelson.agent.node.StoredRegistration;
 import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.local.LocalMember;
-import dev.keelson.api.etcd.offline.Copy;
+import dev.keelson.api.etcd.offline.DataDirectoryCopy;
 import dev.keelson.api.etcd.offline.Successor;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.join.JoinToken;
@@ -135,7 +135,7 @@ final class RecoveryTest {
     machine.run("join", "--as=server", machine.cluster.ticket(token));
     var data = machine.layout.serverData();
     Files.delete(data.resolve("member"));
-    new Copy(data, Optional.empty()).of(shared.resolve("lost"), Optional.empty());
+    new DataDirectoryCopy(data, Optional.empty()).copyFrom(shared.resolve("lost"), Optional.empty());
     Files.writeString(machine.layout.pki().resolve("server-token"), token.text());
     var id = files().memberId().orElseThrow();
     machine.cluster.members.putAll(Map.of(id, List.of("https://10.0.0.2:2380"), "a", List.of(), "b", List.of()));
@@ -437,7 +437,7 @@ final class RecoveryTest {
   void a_clone_that_its_agent_has_refused_is_known_without_the_original() throws Exception {
     var data = Files.createDirectories(machine.layout.agentData());
     assertEquals(Optional.empty(), CloneCheck.original(machine.layout, data));
-    Files.writeString(data.resolve(StoredRegistration.CLONED_FILE), StoredRegistration.cloned("m2", "10.0.0.2"));
+    Files.writeString(data.resolve(StoredRegistration.CLONED_FILE), StoredRegistration.cloneMessage("m2", "10.0.0.2"));
     assertEquals(Optional.of("m2"), CloneCheck.original(machine.layout, data));
     Files.writeString(data.resolve(StoredRegistration.CLONED_FILE), "");
     assertEquals(Optional.of("the original"), CloneCheck.original(machine.layout, data));

@@ -10,6 +10,6 @@ final class DrainTest {
   @ParameterizedTest
   @CsvSource({"0, 15", "40, 15", "50, 35", "120, 105"})
   void a_node_is_not_taken_for_dead_between_two_heartbeats(int leaseSeconds, int silenceSeconds) {
-    assertEquals(silenceSeconds, Drain.silenceMax(leaseSeconds).toSeconds());
+    assertEquals(silenceSeconds, Drain.renewalTimeout(leaseSeconds).toSeconds());
   }
 }

@@ -56,7 +56,7 @@ final class ReportTest {
   void a_healthy_cluster_is_shown_whole() {
     at("2").put("learner", true);
     at("2/report").put("appliedIndex", 8_990);
-    report.nodes(List.of(node("n1", "True")));
+    report.addNodes(List.of(node("n1", "True")));
     assertEquals("""
         Cluster: healthy
 
@@ -127,7 +127,7 @@ final class ReportTest {
   void mixed_versions_are_shown_and_are_no_problem() {
     at("0/report").put("version", "1.1").put("format", 1);
     at("2").putObject("report");
-    report.nodes(List.of(agent("v1.32.0+keelson.1.1", "containerd://1.6"), agent("v1.32.0", "containerd://1.6"),
+    report.addNodes(List.of(agent("v1.32.0+keelson.1.1", "containerd://1.6"), agent("v1.32.0", "containerd://1.6"),
         agent("v1.32.0", "hollow://0.1.0"), agent("v1.33.1", "containerd://1.6")));
     assertEquals("Versions:      mixed: servers 1.0 (1), 1.1 (1), an earlier release (1); agents 1.1 (1), an earlier"
         + " release (1); data format 1", versionsLine());
@@ -137,7 +137,7 @@ final class ReportTest {
   @Test
   void one_version_is_shown_with_the_data_format() {
     at("0/report").put("format", 3);
-    report.nodes(List.of(agent("v1.32.0+keelson.1.0", "containerd://1.6")));
+    report.addNodes(List.of(agent("v1.32.0+keelson.1.0", "containerd://1.6")));
     assertEquals("Versions:      all 1.0; data format 3", versionsLine());
   }
 
@@ -154,7 +154,7 @@ final class ReportTest {
 
   @Test
   void five_hundred_nodes_fit_on_a_screen_with_the_broken_one() {
-    report.nodes(IntStream.range(0, 500).mapToObj(i -> node("n" + i, i == 333 ? "Unknown" : "True")).toList());
+    report.addNodes(IntStream.range(0, 500).mapToObj(i -> node("n" + i, i == 333 ? "Unknown" : "True")).toList());
     var text = text();
     assertTrue(text.lines().count() <= 24, text);
     assertTrue(text.contains("n333  NotReady") && text.contains("499 of 500 Ready"), text);
@@ -171,10 +171,10 @@ final class ReportTest {
   @Test
   void a_timeout_is_not_reported_as_down() {
     report.problem(Health.DEGRADED, "The agent is not running.");
-    ClusterCheck.unanswered(report, List.of("a: no response within 10 s", "b: Connection refused"), "start them");
+    ClusterCheck.reportNoResponse(report, List.of("a: no response within 10 s", "b: Connection refused"), "start them");
     assertEquals(Health.UNKNOWN, report.health());
     assertTrue(report.list("problems").path(0).asText().startsWith("The check timed out"));
-    ClusterCheck.unanswered(report, List.of("b: Connection refused"), "start them");
+    ClusterCheck.reportNoResponse(report, List.of("b: Connection refused"), "start them");
     assertEquals(Health.DOWN, report.health());
   }
 }

@@ -186,11 +186,12 @@ final class SupportBundleTest {
   void a_large_log_keeps_its_newest_whole_lines() throws Exception {
     write("var/lib/keelson-agent/containerd.log", "oldest\n" + ("-".repeat(999) + "\n").repeat(9_000) + "newest\n");
     var log = collect(root.resolve("bundle.tar.gz")).getOrDefault("logs/containerd.log", "");
-    assertTrue(log.startsWith(Part.CUT + "-".repeat(999) + "\n") && log.endsWith("\nnewest\n"));
-    assertTrue(log.length() <= Part.SIZE_MAX + Part.CUT.length());
+    assertTrue(log.startsWith(Part.TRUNCATION_NOTE + "-".repeat(999) + "\n") && log.endsWith("\nnewest\n"));
+    assertTrue(log.length() <= Part.SIZE_MAX + Part.TRUNCATION_NOTE.length());
 
     var endless = SupportBundleCommand.output(List.of("yes", "a line"));
-    assertTrue(endless.endsWith("\na line\n" + Part.CUT) && endless.length() <= Part.SIZE_MAX + Part.CUT.length());
+    assertTrue(endless.endsWith("\na line\n" + Part.TRUNCATION_NOTE)
+        && endless.length() <= Part.SIZE_MAX + Part.TRUNCATION_NOTE.length());
   }
 
   @Test
@@ -228,18 +229,18 @@ final class SupportBundleTest {
           "spec": {"nodeName": "n1", "containers": [{"env": [{"value": "hidden"}]}]}}]}""";
     var server = new Transport() {
       @Override
-      public Answer send(Request request) {
-        return new Answer(200, list.getBytes(StandardCharsets.UTF_8));
+      public Response send(Request request) {
+        return new Response(200, list.getBytes(StandardCharsets.UTF_8));
       }
 
       @Override
-      public Flow open(Request request) {
-        return new Flow(200, new ByteArrayInputStream(request.target().getBytes(StandardCharsets.UTF_8)));
+      public StreamingResponse open(Request request) {
+        return new StreamingResponse(200, new ByteArrayInputStream(request.target().getBytes(StandardCharsets.UTF_8)));
       }
     };
     var cluster = new ClusterParts(Map.of("https://s1:6443", server), server);
     var files = new TreeMap<String, String>();
-    for (var parts : List.of(cluster.ofServers(), cluster.ofAgents())) {
+    for (var parts : List.of(cluster.serverParts(), cluster.agentParts())) {
       for (var part : parts) {
         files.put(part.name(), part.content().call());
       }

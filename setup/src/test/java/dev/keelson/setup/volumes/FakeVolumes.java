@@ -10,7 +10,7 @@ import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.value.RecordJson;
-import dev.keelson.orchestrator.volume.data.Copy;
+import dev.keelson.orchestrator.volume.data.BackupCopy;
 import dev.keelson.orchestrator.volume.data.Inventory;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.NodeCopy;
@@ -49,7 +49,7 @@ public final class FakeVolumes implements Transport {
         {metadata: {name: %s, annotations: {%s: 'true', %s: 99000000000 v1}},
          status: {allocatable: {cpu: 2, pods: 9}, nodeInfo: {kubeletVersion: v1},
            conditions: [{type: Ready, status: '%s'}]}}
-        """.formatted(name, NodeCredentials.VERIFIABLE, LocalStorage.ROOM, isReady ? "True" : "Unknown")));
+        """.formatted(name, NodeCredentials.VERIFIABLE, LocalStorage.FREE_SPACE, isReady ? "True" : "Unknown")));
     put("nodes", node.tree());
     var used = Stream.of(claims).collect(Collectors.toMap(claim -> "pv-" + claim, _ -> 2048L));
     inventories.put(name, new Inventory(used, List.of(), List.of(), Map.of(), false)); // as an agent of 0.2.0 does
@@ -116,7 +116,7 @@ public final class FakeVolumes implements Transport {
   void backUp(PersistentVolume volume, String snapshot, int day) {
     var _ = new Catalog(client).password(volume.name());
     new Catalog(client).add(volume, Map.of(),
-        new Copy(snapshot, "2027-01-0" + day + "T00:00:00Z", "/mnt", "me", "n1", 1 << 30, false, 0, day * 1024L));
+        new BackupCopy(snapshot, "2027-01-0" + day + "T00:00:00Z", "/mnt", "me", "n1", 1 << 30, false, 0, day * 1024L));
   }
 
   private void put(String resource, ObjectNode object) {
@@ -124,29 +124,29 @@ public final class FakeVolumes implements Transport {
   }
 
   @Override
-  public Answer send(Request request) {
+  public Response send(Request request) {
     var path = request.target().replaceAll("^/api/v1/(namespaces/(shop|kube-system)/)?|\\?.*", "");
     var parts = path.split("/", -1);
     if (path.endsWith("/proxy/volumes")) {
       var inventory = inventories.get(parts[1]);
-      return inventory == null ? new Answer(503, Yaml.object("{}")) : new Answer(200, RecordJson.write(inventory));
+      return inventory == null ? new Response(503, Yaml.object("{}")) : new Response(200, RecordJson.write(inventory));
     }
     if (request.target().contains("?limit")) {
       var list = Yaml.object("{items: []}");
       objects.entrySet().stream().filter(each -> each.getKey().startsWith(path + "/"))
           .forEach(each -> list.withArrayProperty("items").add(each.getValue()));
-      return new Answer(200, list);
+      return new Response(200, list);
     }
     if (request.method().equals("GET")) {
-      return new Answer(objects.containsKey(path) ? 200 : 404,
+      return new Response(objects.containsKey(path) ? 200 : 404,
           objects.getOrDefault(path, Yaml.object("{kind: Status, code: 404, reason: NotFound}")));
     }
     if (refusesConfigMaps && parts[0].equals("configmaps")) {
-      return new Answer(500, Yaml.object("{kind: Status, code: 500, message: failed calling webhook}"));
+      return new Response(500, Yaml.object("{kind: Status, code: 500, message: failed calling webhook}"));
     }
     var body = Yaml.object(new String(request.body(), StandardCharsets.UTF_8));
     put(parts[0], parts[0].equals("persistentvolumes") ? finish(PersistentVolume.of(body)).tree() : body);
-    return new Answer(200, body);
+    return new Response(200, body);
   }
 
   private PersistentVolume finish(PersistentVolume volume) {
@@ -155,16 +155,17 @@ public final class FakeVolumes implements Transport {
     objects.remove("pods/app");
     if (volume.spec().claimRef().name().equals(slowClaim)) {
       slow = transfer;
-      return transfer.in(Transfer.Phase.STOPPING).annotate(volume);
+      return transfer.inPhase(Transfer.Phase.STOPPING).annotate(volume);
     }
     Optional.ofNullable(slow).ifPresent(last ->
-        put("persistentvolumes", last.in(Transfer.Phase.DONE).annotate(volume(slowClaim, last.target())).tree()));
-    return transfersFail ? transfer.in(Transfer.Phase.FAILED, new Transfer.Failed("the disk is full")).annotate(volume)
-        : transfer.in(Transfer.Phase.DONE).annotate(volume(volume.spec().claimRef().name(), transfer.target()));
+        put("persistentvolumes", last.inPhase(Transfer.Phase.DONE).annotate(volume(slowClaim, last.target())).tree()));
+    return transfersFail ? transfer.inPhase(Transfer.Phase.FAILED, new Transfer.Failed("the disk is full"))
+        .annotate(volume)
+        : transfer.inPhase(Transfer.Phase.DONE).annotate(volume(volume.spec().claimRef().name(), transfer.target()));
   }
 
   @Override
-  public Flow open(Request request) {
+  public StreamingResponse open(Request request) {
     throw new UnsupportedOperationException();
   }
 }

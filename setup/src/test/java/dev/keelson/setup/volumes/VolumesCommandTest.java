@@ -10,14 +10,14 @@ import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
+import dev.keelson.orchestrator.operations.restore.volume.ClaimRestorer;
 import dev.keelson.orchestrator.operations.restore.volume.MissingVolumes;
 import dev.keelson.orchestrator.operations.restore.volume.RestoredBackup;
-import dev.keelson.orchestrator.operations.restore.volume.Restoring;
 import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
-import dev.keelson.orchestrator.volume.data.Audit;
-import dev.keelson.orchestrator.volume.data.Copy;
+import dev.keelson.orchestrator.volume.data.BackupCopy;
 import dev.keelson.orchestrator.volume.data.NodeCopy;
+import dev.keelson.orchestrator.volume.data.RepositoryHealth;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.setup.status.Target;
 import java.io.IOException;
@@ -93,7 +93,7 @@ final class VolumesCommandTest {
 
   @Test
   void plain_restic_gets_the_repository_and_the_password() {
-    new Catalog(api.client).audit("pv-db", "/mnt", _ -> new Audit(List.of("db1"), "", "", 0));
+    new Catalog(api.client).updateAudit("pv-db", "/mnt", _ -> new RepositoryHealth(List.of("db1"), "", "", 0));
     run("backups shop/db");
     assertPrinted("USED     STATE\n2027-01-03T00:00:00Z  db3       n1    /mnt/pv-db  current  3.0 KiB  Saved\n");
     assertPrinted("1.0 KiB  Lost\n");
@@ -130,7 +130,7 @@ final class VolumesCommandTest {
   }
 
   private void restoreMissing(boolean allowsOlder) throws InterruptedException {
-    new MissingVolumes(new Restoring(api.client, new S3Flags(), Optional.empty(), allowsOlder, out::write), () -> {
+    new MissingVolumes(new ClaimRestorer(api.client, new S3Flags(), Optional.empty(), allowsOlder, out::write), () -> {
       now = now.plusSeconds(60);
       return now;
     }).restore();
@@ -314,7 +314,7 @@ final class VolumesCommandTest {
 
   private void backUpAsOther(String base) {
     new Catalog(api.client).add(api.client.get(PersistentVolume.TYPE, ObjectKey.of("pv-db")), Map.of(),
-        new Copy("db4", "2027-01-04T00:00:00Z", base, "other", "n1", 1 << 30, false));
+        new BackupCopy("db4", "2027-01-04T00:00:00Z", base, "other", "n1", 1 << 30, false));
   }
 
   @Test
@@ -376,9 +376,9 @@ final class VolumesCommandTest {
     api.node("n1", true);
     api.refusesConfigMaps = true;
     var backup = manifest("incomplete", 3);
-    ServerVolumes.note(api.client, backup, out::write);
+    ServerVolumes.recordBackup(api.client, backup, out::write);
     assertPrinted("Warning: failed to note the backup");
-    var restoring = new Restoring(api.client, new S3Flags(), Optional.empty(), false, out::write);
+    var restoring = new ClaimRestorer(api.client, new S3Flags(), Optional.empty(), false, out::write);
     assertThrows(UserError.class, new MissingVolumes(restoring, () -> {
       now = now.plusSeconds(60);
       return now;

@@ -4,7 +4,7 @@ import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Operation;
 import dev.keelson.store.command.Refusal;
 import dev.keelson.store.command.Reply;
-import dev.keelson.store.engine.Reading;
+import dev.keelson.store.engine.RowReader;
 import dev.keelson.store.engine.Rows;
 import dev.keelson.store.model.Alarm;
 import dev.keelson.store.row.AlarmRow;
@@ -25,7 +25,7 @@ import java.util.Set;
 final class AlarmApplier {
   private final Set<Alarm> alarms = new LinkedHashSet<>();
 
-  AlarmApplier(Reading reading) {
+  AlarmApplier(RowReader reading) {
     try (Rows rows = reading.rows(RowKey.alarmStart(), RowKey.alarmEnd())) {
       for (; rows.valid(); rows.next()) {
         alarms.add(AlarmRow.decode(rows.key(0)));
@@ -37,10 +37,10 @@ final class AlarmApplier {
     if (alarms.isEmpty()) {
       return Optional.empty();
     }
-    if (holds(Alarm.Kind.CORRUPT) && refusedWhenCorrupt(command)) {
+    if (isActive(Alarm.Kind.CORRUPT) && refusedWhenCorrupt(command)) {
       return Optional.of(new Refusal.Corrupt());
     }
-    return holds(Alarm.Kind.NOSPACE) && takesSpace(command) ? Optional.of(new Refusal.NoSpace()) : Optional.empty();
+    return isActive(Alarm.Kind.NOSPACE) && takesSpace(command) ? Optional.of(new Refusal.NoSpace()) : Optional.empty();
   }
 
   Reply raise(Draft draft, Alarm alarm) {
@@ -61,7 +61,7 @@ final class AlarmApplier {
     return new Reply.Alarms(draft.revision(), List.of(alarm));
   }
 
-  private boolean holds(Alarm.Kind kind) {
+  private boolean isActive(Alarm.Kind kind) {
     return alarms.stream().anyMatch(alarm -> alarm.kind() == kind);
   }
 
@@ -79,7 +79,7 @@ final class AlarmApplier {
   private static boolean takesSpace(Command command) {
     return switch (command) {
       case Command.Put _, Command.GrantLease _ -> true;
-      case Command.Txn txn -> puts(txn);
+      case Command.Txn txn -> containsPut(txn);
       case Command.DeleteRange _, Command.Compact _, Command.RevokeLease _, Command.CheckpointLeases _,
           Command.RaiseAlarm _, Command.DisarmAlarm _, Command.BootstrapMembers _, Command.PublishMember _,
           Command.AddMember _, Command.RemoveMember _, Command.PromoteMember _, Command.ChangeMember _,
@@ -88,14 +88,15 @@ final class AlarmApplier {
   }
 
   /** Checks both branches, so that the client gets the same response before and after the compares change. */
-  private static boolean puts(Command.Txn txn) {
-    return txn.success().stream().anyMatch(AlarmApplier::puts) || txn.failure().stream().anyMatch(AlarmApplier::puts);
+  private static boolean containsPut(Command.Txn txn) {
+    return txn.success().stream().anyMatch(AlarmApplier::containsPut) || txn.failure().stream()
+        .anyMatch(AlarmApplier::containsPut);
   }
 
-  private static boolean puts(Operation operation) {
+  private static boolean containsPut(Operation operation) {
     return switch (operation) {
       case Operation.Put _ -> true;
-      case Operation.Nested(var txn) -> puts(txn);
+      case Operation.Nested(var txn) -> containsPut(txn);
       case Operation.Range _, Operation.Delete _ -> false;
     };
   }

@@ -1,11 +1,11 @@
 package dev.keelson.store.apply;
 
 import dev.keelson.store.auth.AuthCommand;
+import dev.keelson.store.auth.AuthResult;
 import dev.keelson.store.auth.AuthState;
-import dev.keelson.store.auth.Change;
 import dev.keelson.store.command.Refusal;
 import dev.keelson.store.command.Reply;
-import dev.keelson.store.engine.Reading;
+import dev.keelson.store.engine.RowReader;
 import dev.keelson.store.row.AuthRows;
 import dev.keelson.store.row.RowKey;
 import java.util.Map;
@@ -15,18 +15,18 @@ import java.util.function.Function;
 final class AuthApplier {
   private AuthState state;
 
-  AuthApplier(Reading reading) {
+  AuthApplier(RowReader reading) {
     state = AuthRows.read(reading);
   }
 
   Reply apply(Draft draft, AuthCommand command) {
     return switch (state.apply(command)) {
-      case Change.Refused(var reason) -> new Reply.Refused(draft.revision(), new Refusal.Auth(reason));
-      case Change.To(var next) -> {
+      case AuthResult.Refused(var reason) -> new Reply.Refused(draft.revision(), new Refusal.Auth(reason));
+      case AuthResult.To(var next) -> {
         if (!next.equals(state)) {
           write(draft, next);
           state = next;
-          draft.addEffect(new EntryEffects.AuthChanged(next));
+          draft.addEffect(new EntryEffect.AuthChanged(next));
         }
         yield new Reply.Done(draft.revision());
       }
@@ -34,7 +34,7 @@ final class AuthApplier {
   }
 
   private void write(Draft draft, AuthState next) {
-    draft.batch().put(RowKey.auth(), AuthRows.rest(next));
+    draft.batch().put(RowKey.auth(), AuthRows.settingsRow(next));
     write(draft, state.users(), next.users(), RowKey::user, AuthRows::row);
     write(draft, state.roles(), next.roles(), RowKey::role, AuthRows::row);
   }

@@ -38,7 +38,7 @@ public final class CommandApplier implements AutoCloseable {
   private final TreeApplier tree;
   private final RecentVersions recent;
   private final KeyFilter filter;
-  private final Parts parts;
+  private final LargeEntryHooks parts;
   private final long writeBytes;
   private final Batch batch = new Batch(this::writePartIfFull);
   private final AtomicLong addedBytes;
@@ -47,7 +47,7 @@ public final class CommandApplier implements AutoCloseable {
 
   /** The two sizes are those of {@code StoreSettings}. */
   public CommandApplier(
-      Engine engine, StateRow state, TreeState treeState, long recentBytes, Parts parts, long writeBytes) {
+      Engine engine, StateRow state, TreeState treeState, long recentBytes, LargeEntryHooks parts, long writeBytes) {
     this.engine = engine;
     this.parts = parts;
     this.writeBytes = writeBytes;
@@ -94,7 +94,7 @@ public final class CommandApplier implements AutoCloseable {
     }
     write(next);
     draft.pendingKeys().updateCache(recent);
-    return new Outcome(state, replies, draft.commits(), draft.notices(), treeOutcome);
+    return new Outcome(state, replies, draft.commits(), draft.effects(), treeOutcome);
   }
 
   public StateRow skip(LogPosition at) {
@@ -114,8 +114,8 @@ public final class CommandApplier implements AutoCloseable {
       return new Reply.Refused(draft.revision(), refusal.get());
     }
     return switch (command) {
-      case Command.Put put -> Putter.put(draft, put);
-      case Command.DeleteRange delete -> Deleter.delete(draft, delete, replyWanted);
+      case Command.Put put -> PutApplier.put(draft, put);
+      case Command.DeleteRange delete -> DeleteApplier.delete(draft, delete, replyWanted);
       case Command.Txn txn -> TxnRunner.run(draft, txn, replyWanted);
       case Command.Compact(long revision) -> compact(draft, revision);
       case Command.GrantLease grant -> LeaseApplier.grant(draft, grant);

@@ -2,7 +2,7 @@ package dev.keelson.store.apply;
 
 import dev.keelson.store.command.LogPosition;
 import dev.keelson.store.engine.Batch;
-import dev.keelson.store.engine.Reading;
+import dev.keelson.store.engine.RowReader;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.Commit;
 import dev.keelson.store.mvcc.KeySpace;
@@ -19,27 +19,27 @@ import java.util.List;
  */
 final class Draft {
   private final StateRow before;
-  private final Reading reading;
+  private final RowReader reading;
   private final Batch batch;
   private final KeyFilter filter;
   private final KeySpace base;
   private final PendingKeys pendingKeys = new PendingKeys();
-  private final SmallRows smallRows;
+  private final UnversionedRows unversionedRows;
   private final List<Commit> commits = new ArrayList<>();
-  private final List<EntryEffects> notices = new ArrayList<>();
+  private final List<EntryEffect> effects = new ArrayList<>();
   private long revision;
   private long compactedTo;
   private long keyCount;
   private long bytesAdded;
 
-  Draft(StateRow before, Reading reading, Batch batch, RecentVersions recent, KeyFilter filter) {
+  Draft(StateRow before, RowReader reading, Batch batch, RecentVersions recent, KeyFilter filter) {
     this.before = before;
     this.reading = reading;
     this.batch = batch;
     this.filter = filter;
     // Most ranges that a write scans are those that it deletes.
     this.base = new RecentKeys(recent, filter, new NewestKeys(reading.uncached(), before.keyCount()));
-    this.smallRows = new SmallRows(reading, batch);
+    this.unversionedRows = new UnversionedRows(reading, batch);
     this.revision = before.revision();
     this.compactedTo = before.compactedTo();
     this.keyCount = before.keyCount();
@@ -57,7 +57,7 @@ final class Draft {
     return batch;
   }
 
-  Reading reading() {
+  RowReader reading() {
     return reading;
   }
 
@@ -65,8 +65,8 @@ final class Draft {
     return pendingKeys;
   }
 
-  SmallRows smallRows() {
-    return smallRows;
+  UnversionedRows unversionedRows() {
+    return unversionedRows;
   }
 
   /** Returns the keys with all of this entry's changes so far. */
@@ -74,8 +74,9 @@ final class Draft {
     return new DraftKeys(base, pendingKeys, Long.MAX_VALUE);
   }
 
-  KeySpace at(long asked) {
-    return asked < before.revision() ? new OlderKeys(reading, asked) : new DraftKeys(base, pendingKeys, asked);
+  KeySpace at(long readRevision) {
+    return readRevision < before.revision() ? new OlderKeys(reading, readRevision)
+        : new DraftKeys(base, pendingKeys, readRevision);
   }
 
   void keyCreated(Bytes key) {
@@ -98,18 +99,18 @@ final class Draft {
 
   void compact(long upTo) {
     compactedTo = upTo;
-    notices.add(new EntryEffects.Compacted(upTo));
+    effects.add(new EntryEffect.Compacted(upTo));
   }
 
   /** Completes an import: sets the revision, and marks all history as compacted. */
-  void restored(long at) {
+  void finishRestore(long at) {
     revision = at;
     compactedTo = at;
-    notices.add(new EntryEffects.Replaced(at));
+    effects.add(new EntryEffect.Replaced(at));
   }
 
-  void addEffect(EntryEffects entryEffects) {
-    notices.add(entryEffects);
+  void addEffect(EntryEffect entryEffects) {
+    effects.add(entryEffects);
   }
 
   void commit(Commit commit) {
@@ -125,7 +126,7 @@ final class Draft {
     return commits;
   }
 
-  List<EntryEffects> notices() {
-    return notices;
+  List<EntryEffect> effects() {
+    return effects;
   }
 }

@@ -13,13 +13,13 @@ final class FormatApplier {
   private FormatApplier() {}
 
   static Reply raise(Draft draft, TreeApplier tree, Command.RaiseFormat raise) {
-    SmallRows rows = draft.smallRows();
+    UnversionedRows rows = draft.unversionedRows();
     boolean confirmed = rows.all(RowKey.memberStart(), RowKey.memberEnd()).values().stream().map(MemberRow::decode)
         .allMatch(member -> member.name().isEmpty() || raise.readers().contains(member.id()));
     if (confirmed && !tree.exists(DowngradeMark.PATH)
         && raise.format() > FormatRow.decode(rows.get(FormatRow.rowKey()).orElseThrow())) {
       rows.put(FormatRow.rowKey(), FormatRow.encode(raise.format()));
-      draft.addEffect(new EntryEffects.FormatRaised());
+      draft.addEffect(new EntryEffect.FormatRaised());
     }
     return new Reply.Done(draft.revision());
   }

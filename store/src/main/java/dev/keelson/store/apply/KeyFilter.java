@@ -1,6 +1,6 @@
 package dev.keelson.store.apply;
 
-import dev.keelson.store.engine.Reading;
+import dev.keelson.store.engine.RowReader;
 import dev.keelson.store.engine.Rows;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyRange;
@@ -34,7 +34,7 @@ final class KeyFilter {
   private final int size;
   private long @Nullable [] words;
   /** Where the scan continues; null when it is complete. */
-  private @Nullable Bytes unread;
+  private @Nullable Bytes scanPosition;
   private long keys;
   private long misses;
 
@@ -44,7 +44,7 @@ final class KeyFilter {
 
   /** True if the key is certain not to exist. */
   boolean excludes(Bytes key) {
-    if (words == null || unread != null) {
+    if (words == null || scanPosition != null) {
       return false;
     }
     int hash = KeyHash.of(key);
@@ -61,31 +61,31 @@ final class KeyFilter {
   }
 
   /** Counts the lookup of an absent key that the filter did not exclude. */
-  void missed() {
+  void countMiss() {
     misses++;
   }
 
   /** Builds or drops the filter. Called between log entries, when {@code newest} shows every reported key. */
-  void maintain(Reading newest, long keyCount) {
+  void maintain(RowReader newest, long keyCount) {
     long capacity = (long) size * KEYS_PER_WORD_MAX;
     if (words == null) {
       if (misses > size / WORDS_PER_MISS && keyCount <= capacity / 2) {
         words = new long[size];
-        unread = Bytes.EMPTY;
+        scanPosition = Bytes.EMPTY;
         keys = 0;
         misses = 0;
       }
     } else if (keys > capacity) {
       words = null;
       misses = 0;
-    } else if (unread != null && misses > 0) {
-      unread = read(newest, unread, Math.min(misses * ROWS_PER_MISS, ROWS_PER_STEP_MAX));
+    } else if (scanPosition != null && misses > 0) {
+      scanPosition = read(newest, scanPosition, Math.min(misses * ROWS_PER_MISS, ROWS_PER_STEP_MAX));
       misses = 0;
     }
   }
 
   /** Returns the first key that it did not add, or null at the end. */
-  private @Nullable Bytes read(Reading newest, Bytes from, long rowsMax) {
+  private @Nullable Bytes read(RowReader newest, Bytes from, long rowsMax) {
     try (Rows rows = newest.rows(RowKey.presence(from), RowKey.presenceEnd(KeyRange.ALL))) {
       for (long count = 0; rows.valid(); rows.next(), count++) {
         var key = Bytes.wrap(rows.key(1));

@@ -25,7 +25,7 @@ final class LeaseApplier {
 
   static Optional<Lease> find(Draft draft, long id) {
     byte[] rowKey = RowKey.lease(id);
-    return draft.smallRows().get(rowKey).map(row -> LeaseRow.decode(rowKey, row));
+    return draft.unversionedRows().get(rowKey).map(row -> LeaseRow.decode(rowKey, row));
   }
 
   static Reply grant(Draft draft, Command.GrantLease grant) {
@@ -34,7 +34,7 @@ final class LeaseApplier {
     }
     store(draft, new Lease(grant.id(), grant.ttlSeconds(), 0));
     draft.addBytes(Usage.LEASE_BYTES);
-    draft.addEffect(new EntryEffects.LeaseGranted(grant.id(), grant.ttlSeconds()));
+    draft.addEffect(new EntryEffect.LeaseGranted(grant.id(), grant.ttlSeconds()));
     return new Reply.LeaseGranted(draft.revision(), grant.id(), grant.ttlSeconds());
   }
 
@@ -45,12 +45,12 @@ final class LeaseApplier {
     }
     var next = new NextRevision(draft);
     for (Bytes key : attached(draft, id)) {
-      Deleter.deleteKey(draft, next, key, new ArrayList<>(1));
+      DeleteApplier.deleteKey(draft, next, key, new ArrayList<>(1));
     }
     next.finish();
-    draft.smallRows().delete(RowKey.lease(id));
+    draft.unversionedRows().delete(RowKey.lease(id));
     draft.addBytes(-Usage.LEASE_BYTES);
-    draft.addEffect(new EntryEffects.LeaseRevoked(id));
+    draft.addEffect(new EntryEffect.LeaseRevoked(id));
     return new Reply.Done(draft.revision());
   }
 
@@ -64,7 +64,7 @@ final class LeaseApplier {
   }
 
   private static void store(Draft draft, Lease lease) {
-    draft.smallRows().put(RowKey.lease(lease.id()), LeaseRow.encode(lease));
+    draft.unversionedRows().put(RowKey.lease(lease.id()), LeaseRow.encode(lease));
   }
 
   /** Returns the keys whose newest version has the lease, including those that this entry has changed. */

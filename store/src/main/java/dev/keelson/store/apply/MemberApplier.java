@@ -22,60 +22,60 @@ import java.util.stream.Collectors;
  * tests rely on the index of the first write: 4 in a cluster of one.
  */
 final class MemberApplier {
-  private static final TtlOptions NEVER = TtlOptions.permanent(0);
+  private static final TtlOptions NO_TTL = TtlOptions.permanent(0);
 
   private MemberApplier() {}
 
   static Reply bootstrap(Draft draft, TreeApplier tree, Command.BootstrapMembers bootstrap) {
-    if (draft.smallRows().all(RowKey.memberStart(), RowKey.memberEnd()).isEmpty()) {
+    if (draft.unversionedRows().all(RowKey.memberStart(), RowKey.memberEnd()).isEmpty()) {
       bootstrap.members().forEach(member -> {
         countLookUps(tree, member.equals(bootstrap.members().getFirst()));
         store(draft, member);
-        tree.apply(new TreeCommand.Create(clusterPath(member.id(), "raftAttributes"), false, Bytes.EMPTY, NEVER));
+        tree.apply(new TreeCommand.Create(clusterPath(member.id(), "raftAttributes"), false, Bytes.EMPTY, NO_TTL));
       });
-      tree.apply(new TreeCommand.Set(clusterPath("/version"), false, Bytes.EMPTY, NEVER));
-      draft.addEffect(new EntryEffects.MembersChanged());
+      tree.apply(new TreeCommand.Set(clusterPath("/version"), false, Bytes.EMPTY, NO_TTL));
+      draft.addEffect(new EntryEffect.MembersChanged());
     }
     return new Reply.Done(draft.revision());
   }
 
   static Reply publish(Draft draft, TreeApplier tree, Command.PublishMember publish) {
-    draft.smallRows().get(RowKey.member(publish.id())).map(MemberRow::decode).ifPresent(known -> {
+    draft.unversionedRows().get(RowKey.member(publish.id())).map(MemberRow::decode).ifPresent(known -> {
       store(draft, new Member(known.id(), publish.name(), known.peerUrls(), publish.clientUrls(), known.learner()));
-      tree.apply(new TreeCommand.Set(clusterPath(known.id(), "attributes"), false, Bytes.EMPTY, NEVER));
-      draft.addEffect(new EntryEffects.MembersChanged()); // other members now know that this one has run
+      tree.apply(new TreeCommand.Set(clusterPath(known.id(), "attributes"), false, Bytes.EMPTY, NO_TTL));
+      draft.addEffect(new EntryEffect.MembersChanged()); // other members now know that this one has run
     });
     return new Reply.Done(draft.revision());
   }
 
   static Reply add(Draft draft, TreeApplier tree, Member member, int learnersMax) {
     MemberList memberList = memberList(draft, tree);
-    Optional<Refusal> refusal = memberList.refusalToAdd(member, learnersMax);
+    Optional<Refusal> refusal = memberList.checkAdd(member, learnersMax);
     if (refusal.isPresent()) {
       return new Reply.Refused(draft.revision(), refusal.get());
     }
-    tree.apply(new TreeCommand.Create(clusterPath(member.id(), "raftAttributes"), false, Bytes.EMPTY, NEVER));
-    return changed(draft, memberList.with(member), member);
+    tree.apply(new TreeCommand.Create(clusterPath(member.id(), "raftAttributes"), false, Bytes.EMPTY, NO_TTL));
+    return storeAndReply(draft, memberList.with(member), member);
   }
 
   static Reply remove(Draft draft, TreeApplier tree, long id) {
     MemberList memberList = memberList(draft, tree);
-    Optional<Refusal> refusal = memberList.refusalToTouch(id);
+    Optional<Refusal> refusal = memberList.checkExists(id);
     if (refusal.isPresent()) {
       return new Reply.Refused(draft.revision(), refusal.get());
     }
-    draft.smallRows().delete(RowKey.member(id));
-    draft.smallRows().put(RowKey.removedMember(id), RowKey.NOTHING);
+    draft.unversionedRows().delete(RowKey.member(id));
+    draft.unversionedRows().put(RowKey.removedMember(id), RowKey.NOTHING);
     tree.apply(new TreeCommand.Delete(clusterPath("/members/" + Long.toHexString(id)), true, true, 0));
     tree.apply(
-        new TreeCommand.Create(clusterPath("/removed_members/" + Long.toHexString(id)), false, Bytes.EMPTY, NEVER));
-    draft.addEffect(new EntryEffects.MembersChanged());
+        new TreeCommand.Create(clusterPath("/removed_members/" + Long.toHexString(id)), false, Bytes.EMPTY, NO_TTL));
+    draft.addEffect(new EntryEffect.MembersChanged());
     return new Reply.Members(draft.revision(), memberList.without(id));
   }
 
   static Reply promote(Draft draft, TreeApplier tree, long id) {
     MemberList memberList = memberList(draft, tree);
-    Optional<Refusal> refusal = memberList.refusalToPromote(id);
+    Optional<Refusal> refusal = memberList.checkPromote(id);
     if (refusal.isPresent()) {
       return new Reply.Refused(draft.revision(), refusal.get());
     }
@@ -85,7 +85,7 @@ final class MemberApplier {
 
   static Reply change(Draft draft, TreeApplier tree, Command.ChangeMember change) {
     MemberList memberList = memberList(draft, tree);
-    Optional<Refusal> refusal = memberList.refusalToMove(change.id(), change.peerUrls());
+    Optional<Refusal> refusal = memberList.checkPeerUrls(change.id(), change.peerUrls());
     if (refusal.isPresent()) {
       return new Reply.Refused(draft.revision(), refusal.get());
     }
@@ -95,21 +95,21 @@ final class MemberApplier {
   }
 
   private static Reply update(Draft draft, TreeApplier tree, MemberList memberList, Member member) {
-    tree.apply(new TreeCommand.Update(clusterPath(member.id(), "raftAttributes"), Bytes.EMPTY, NEVER));
-    return changed(draft, memberList.with(member), member);
+    tree.apply(new TreeCommand.Update(clusterPath(member.id(), "raftAttributes"), Bytes.EMPTY, NO_TTL));
+    return storeAndReply(draft, memberList.with(member), member);
   }
 
-  private static Reply changed(Draft draft, MemberList next, Member member) {
+  private static Reply storeAndReply(Draft draft, MemberList next, Member member) {
     store(draft, member);
-    draft.addEffect(new EntryEffects.MembersChanged());
+    draft.addEffect(new EntryEffect.MembersChanged());
     return new Reply.Members(draft.revision(), next.members());
   }
 
   /** As in etcd, the present and the removed members are read before anything is changed. */
   private static MemberList memberList(Draft draft, TreeApplier tree) {
-    var members = draft.smallRows().all(RowKey.memberStart(), RowKey.memberEnd()).values().stream()
+    var members = draft.unversionedRows().all(RowKey.memberStart(), RowKey.memberEnd()).values().stream()
         .map(MemberRow::decode).toList();
-    var removed = draft.smallRows().all(RowKey.removedMemberStart(), RowKey.removedMemberEnd()).keySet().stream()
+    var removed = draft.unversionedRows().all(RowKey.removedMemberStart(), RowKey.removedMemberEnd()).keySet().stream()
         .map(row -> RowKey.removedMemberId(row.array())).collect(Collectors.toUnmodifiableSet());
     tree.countGet(true);
     tree.countGet(!removed.isEmpty());
@@ -117,7 +117,7 @@ final class MemberApplier {
   }
 
   private static void store(Draft draft, Member member) {
-    draft.smallRows().put(RowKey.member(member.id()), MemberRow.encode(member));
+    draft.unversionedRows().put(RowKey.member(member.id()), MemberRow.encode(member));
   }
 
   /** Counts etcd's v2 gets before it adds a member: one for the members and, if there are any, one for removed ones. */

@@ -15,7 +15,7 @@ record MemberList(List<Member> members, Set<Long> removed) {
     removed = Set.copyOf(removed);
   }
 
-  Optional<Refusal> refusalToAdd(Member member, int learnersMax) {
+  Optional<Refusal> checkAdd(Member member, int learnersMax) {
     if (removed.contains(member.id())) {
       return Optional.of(new Refusal.MemberRemoved(member.id()));
     }
@@ -29,20 +29,20 @@ record MemberList(List<Member> members, Set<Long> removed) {
     return member.learner() && full ? Optional.of(new Refusal.TooManyLearners()) : Optional.empty();
   }
 
-  Optional<Refusal> refusalToTouch(long id) {
+  Optional<Refusal> checkExists(long id) {
     if (removed.contains(id)) {
       return Optional.of(new Refusal.MemberRemoved(id));
     }
     return find(id).isPresent() ? Optional.empty() : Optional.of(new Refusal.MemberNotFound(id));
   }
 
-  Optional<Refusal> refusalToPromote(long id) {
-    return refusalToTouch(id)
+  Optional<Refusal> checkPromote(long id) {
+    return checkExists(id)
         .or(() -> member(id).learner() ? Optional.empty() : Optional.of(new Refusal.NotLearner(id)));
   }
 
-  Optional<Refusal> refusalToMove(long id, List<String> peerUrls) {
-    return refusalToTouch(id)
+  Optional<Refusal> checkPeerUrls(long id, List<String> peerUrls) {
+    return checkExists(id)
         .or(() -> isTaken(peerUrls, id) ? Optional.of(new Refusal.PeerUrlExists()) : Optional.empty());
   }
 

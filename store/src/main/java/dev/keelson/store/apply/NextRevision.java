@@ -31,7 +31,7 @@ final class NextRevision {
   }
 
   /** Returns the revision for a reply: the old one before the first change, and the new one afterwards. */
-  long visible() {
+  long replyRevision() {
     return sub == 0 ? draft.revision() : revision;
   }
 

@@ -8,4 +8,4 @@ import java.util.List;
 
 /** The result of one log entry: the new state, and what listeners are notified of. */
 public record Outcome(
-    StateRow state, List<Reply> replies, List<Commit> commits, List<EntryEffects> notices, TreeOutcome tree) {}
+    StateRow state, List<Reply> replies, List<Commit> commits, List<EntryEffect> notices, TreeOutcome tree) {}

@@ -39,11 +39,11 @@ final class PendingKeys {
   }
 
   void put(Version version, long revision, int sub) {
-    note(version.key(), revision, sub, version);
+    recordChange(version.key(), revision, sub, version);
   }
 
   void delete(Bytes key, long revision, int sub) {
-    note(key, revision, sub, null);
+    recordChange(key, revision, sub, null);
   }
 
   void erase(KeyRange range, long revision, int sub) {
@@ -97,7 +97,7 @@ final class PendingKeys {
     });
   }
 
-  private void note(Bytes key, long revision, int sub, @Nullable Version version) {
+  private void recordChange(Bytes key, long revision, int sub, @Nullable Version version) {
     changes.put(key, new Change(revision, sub, version, changes.get(key)));
   }
 }

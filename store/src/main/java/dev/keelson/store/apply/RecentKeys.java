@@ -44,7 +44,7 @@ final class RecentKeys implements KeySpace {
     }
     Version version = all.get(key);
     if (version == null) {
-      filter.missed();
+      filter.countMiss();
       lastAbsent = key;
     }
     return version;

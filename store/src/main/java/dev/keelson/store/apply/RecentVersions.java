@@ -27,12 +27,12 @@ final class RecentVersions {
   private static final int VERSIONS_IN_SEGMENT_MIN = 4;
 
   /** Smaller versions than this fill the table before they fill the segments. */
-  private static final int VERSION_BYTES_USUAL = 128;
+  private static final int VERSION_BYTES_TYPICAL = 128;
 
   /** The most slots searched, so that crafted hash collisions cannot slow down writes. Such keys are not cached. */
   private static final int PROBES_MAX = 32;
 
-  private static final int SLOTS_AT_FIRST = 64;
+  private static final int INITIAL_SLOTS = 64;
   private static final long NONE = 0;
 
   private final ToIntFunction<Bytes> hasher;
@@ -40,7 +40,7 @@ final class RecentVersions {
   private final @Nullable ByteBuffer[] segments = new ByteBuffer[SEGMENTS];
   private final int[] filledBytes = new int[SEGMENTS];
   private final int slotsMax;
-  private long[] table = new long[SLOTS_AT_FIRST];
+  private long[] table = new long[INITIAL_SLOTS];
   private byte[] scratch = new byte[0];
   private int segment;
   private int count;
@@ -53,13 +53,13 @@ final class RecentVersions {
   RecentVersions(long bytesMax, ToIntFunction<Bytes> hasher) {
     this.hasher = hasher;
     this.segmentBytes = Math.toIntExact(bytesMax / SEGMENTS);
-    this.slotsMax = Integer.highestOneBit(Math.toIntExact(bytesMax / VERSION_BYTES_USUAL));
+    this.slotsMax = Integer.highestOneBit(Math.toIntExact(bytesMax / VERSION_BYTES_TYPICAL));
   }
 
   /** Returns null if it is not cached, whether the key exists or not. */
   @Nullable Version get(Bytes key) {
     int slot = slot(key, hasher.applyAsInt(key));
-    return slot < 0 || table[slot] == NONE ? null : new Version(key, row(place(table[slot])));
+    return slot < 0 || table[slot] == NONE ? null : new Version(key, row(address(table[slot])));
   }
 
   /** Caches the newest version of a key. */
@@ -67,9 +67,9 @@ final class RecentVersions {
     int hash = hasher.applyAsInt(version.key());
     int slot = slot(version.key(), hash);
     if (slot >= 0 && table[slot] != NONE) {
-      int place = place(table[slot]);
-      if (rowBytes(place) == version.row().length) {
-        buffer(place).put(rowStart(place), version.row());
+      int address = address(table[slot]);
+      if (rowBytes(address) == version.row().length) {
+        buffer(address).put(rowStart(address), version.row());
         return;
       }
       free(slot);
@@ -85,7 +85,7 @@ final class RecentVersions {
   }
 
   void clear() {
-    table = new long[SLOTS_AT_FIRST];
+    table = new long[INITIAL_SLOTS];
     Arrays.fill(filledBytes, 0);
     segment = 0;
     count = 0;
@@ -159,8 +159,8 @@ final class RecentVersions {
   }
 
   /** Removes the table's entry, unless the key has moved to another address. */
-  private void forget(int hash, int place) {
-    int slot = find(hash, entry(hash, place));
+  private void forget(int hash, int address) {
+    int slot = find(hash, entry(hash, address));
     if (slot >= 0) {
       free(slot);
     }
@@ -182,7 +182,7 @@ final class RecentVersions {
     for (int probe = 0; probe < PROBES_MAX; probe++) {
       int slot = (hash + probe) & (table.length - 1);
       long entry = table[slot];
-      if (entry == NONE || (hash(entry) == hash && isOf(place(entry), key))) {
+      if (entry == NONE || (hash(entry) == hash && hasKey(address(entry), key))) {
         return slot;
       }
     }
@@ -204,57 +204,57 @@ final class RecentVersions {
     count--;
   }
 
-  private boolean isOf(int place, Bytes key) {
-    int size = keyBytes(place);
+  private boolean hasKey(int address, Bytes key) {
+    int size = keyBytes(address);
     if (size != key.size()) {
       return false;
     }
     if (scratch.length < size) {
       scratch = new byte[2 * size];
     }
-    buffer(place).get(start(place) + HEAD_BYTES, scratch, 0, size);
+    buffer(address).get(start(address) + HEAD_BYTES, scratch, 0, size);
     return Arrays.equals(scratch, 0, size, key.array(), 0, size);
   }
 
-  private byte[] row(int place) {
-    byte[] row = new byte[rowBytes(place)];
-    buffer(place).get(rowStart(place), row);
+  private byte[] row(int address) {
+    byte[] row = new byte[rowBytes(address)];
+    buffer(address).get(rowStart(address), row);
     return row;
   }
 
-  private int rowStart(int place) {
-    return start(place) + HEAD_BYTES + keyBytes(place);
+  private int rowStart(int address) {
+    return start(address) + HEAD_BYTES + keyBytes(address);
   }
 
-  private int keyBytes(int place) {
-    return buffer(place).getInt(start(place) + Integer.BYTES);
+  private int keyBytes(int address) {
+    return buffer(address).getInt(start(address) + Integer.BYTES);
   }
 
-  private int rowBytes(int place) {
-    return buffer(place).getInt(start(place) + 2 * Integer.BYTES);
+  private int rowBytes(int address) {
+    return buffer(address).getInt(start(address) + 2 * Integer.BYTES);
   }
 
-  private int start(int place) {
-    return (place - 1) % segmentBytes;
+  private int start(int address) {
+    return (address - 1) % segmentBytes;
   }
 
-  private ByteBuffer buffer(int place) {
-    ByteBuffer buffer = segments[(place - 1) / segmentBytes];
+  private ByteBuffer buffer(int address) {
+    ByteBuffer buffer = segments[(address - 1) / segmentBytes];
     if (buffer == null) {
-      throw new AssertionError("nothing was ever written at " + place);
+      throw new AssertionError("nothing was ever written at " + address);
     }
     return buffer;
   }
 
-  private static long entry(int hash, int place) {
-    return (long) hash << Integer.SIZE | Integer.toUnsignedLong(place);
+  private static long entry(int hash, int address) {
+    return (long) hash << Integer.SIZE | Integer.toUnsignedLong(address);
   }
 
   private static int hash(long entry) {
     return (int) (entry >>> Integer.SIZE);
   }
 
-  private static int place(long entry) {
+  private static int address(long entry) {
     return (int) entry;
   }
 }

@@ -5,7 +5,7 @@ import dev.keelson.store.command.FieldReader;
 import dev.keelson.store.command.FieldWriter;
 import dev.keelson.store.command.Refusal;
 import dev.keelson.store.command.Reply;
-import dev.keelson.store.command.Restoration;
+import dev.keelson.store.command.RestorePart;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.mvcc.Version;
 import dev.keelson.store.row.RowKey;
@@ -21,8 +21,8 @@ final class RestoreApplier {
 
   /** Refuses writes during an import. They would mix with the imported keys, and the later parts would be skipped. */
   static Optional<Refusal> refusal(Draft draft, Command command) {
-    return draft.revision() == StateRow.FRESH.revision() && touchesKeys(command)
-        && draft.smallRows().get(PROGRESS).isPresent() ? Optional.of(new Refusal.Restoring()) : Optional.empty();
+    return draft.revision() == StateRow.INITIAL.revision() && touchesKeys(command)
+        && draft.unversionedRows().get(PROGRESS).isPresent() ? Optional.of(new Refusal.Restoring()) : Optional.empty();
   }
 
   private static boolean touchesKeys(Command command) {
@@ -36,23 +36,23 @@ final class RestoreApplier {
   }
 
   /** Applies a part. Skips it if another member's copy came first, or if the store has been written to. */
-  static Reply restore(Draft draft, Restoration part) {
-    if (draft.revision() == StateRow.FRESH.revision() && isNext(draft, part)) {
-      part.rows().forEach(row -> take(draft, row));
+  static Reply restore(Draft draft, RestorePart part) {
+    if (draft.revision() == StateRow.INITIAL.revision() && isNext(draft, part)) {
+      part.rows().forEach(row -> importRow(draft, row));
       if (part.revision() == 0) {
         long next = part.rows().isEmpty() ? part.step() : part.step() + 1; // an empty part only announces the source
         byte[] progress = new FieldWriter().bytes(part.source()).number(next).toByteArray();
-        draft.smallRows().put(PROGRESS, progress);
+        draft.unversionedRows().put(PROGRESS, progress);
       } else {
-        draft.smallRows().delete(PROGRESS);
-        draft.restored(part.revision());
+        draft.unversionedRows().delete(PROGRESS);
+        draft.finishRestore(part.revision());
       }
     }
     return new Reply.Done(draft.revision());
   }
 
-  private static boolean isNext(Draft draft, Restoration part) {
-    Optional<byte[]> progress = draft.smallRows().get(PROGRESS);
+  private static boolean isNext(Draft draft, RestorePart part) {
+    Optional<byte[]> progress = draft.unversionedRows().get(PROGRESS);
     if (progress.isEmpty()) {
       return part.step() == 0;
     }
@@ -60,9 +60,9 @@ final class RestoreApplier {
     return known.bytes().equals(part.source()) && known.number() == part.step();
   }
 
-  private static void take(Draft draft, Restoration.Row row) {
+  private static void importRow(Draft draft, RestorePart.Row row) {
     Bytes key = row.kv().key();
-    SmallRows rows = draft.smallRows();
+    UnversionedRows rows = draft.unversionedRows();
     Optional<Version> old = rows.get(RowKey.current(key)).map(bytes -> new Version(key, bytes));
     old.map(version -> version.kv().lease()).filter(lease -> lease != 0)
         .ifPresent(lease -> rows.delete(RowKey.attachment(lease, key)));
@@ -84,8 +84,8 @@ final class RestoreApplier {
   }
 
   private static void remove(Draft draft, Bytes key) {
-    draft.smallRows().delete(RowKey.current(key));
-    draft.smallRows().delete(RowKey.presence(key));
+    draft.unversionedRows().delete(RowKey.current(key));
+    draft.unversionedRows().delete(RowKey.presence(key));
     draft.keyDeleted();
   }
 }

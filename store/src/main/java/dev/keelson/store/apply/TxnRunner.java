@@ -38,12 +38,12 @@ final class TxnRunner {
     List<Reply> replies = runner.walk(path);
     runner.next.finish();
     return runner.budget.exceeded()
-        ? new Reply.Refused(draft.revision(), new Refusal.AnswerTooLong(true))
+        ? new Reply.Refused(draft.revision(), new Refusal.ResponseTooLarge(true))
         : new Reply.Txn(draft.revision(), path.succeeded(), replies);
   }
 
   private static Optional<Refusal> putRefusal(Draft draft, KeySpace before, Operation operation) {
-    return operation instanceof Operation.Put(var put) ? Putter.refusal(draft, before, put) : Optional.empty();
+    return operation instanceof Operation.Put(var put) ? PutApplier.refusal(draft, before, put) : Optional.empty();
   }
 
   private List<Reply> walk(TxnBranches path) {
@@ -61,8 +61,8 @@ final class TxnRunner {
   private Reply perform(Operation operation) {
     return switch (operation) {
       case Operation.Range(var query) -> range(query);
-      case Operation.Put(var put) -> Putter.put(next, put, draft.newest().get(put.key()));
-      case Operation.Delete(var delete) -> Deleter.delete(draft, next, delete, replyWanted, budget);
+      case Operation.Put(var put) -> PutApplier.put(next, put, draft.newest().get(put.key()));
+      case Operation.Delete(var delete) -> DeleteApplier.delete(draft, next, delete, replyWanted, budget);
       case Operation.Nested(var _) -> throw new IllegalStateException("unresolved nested transaction");
     };
   }
@@ -70,9 +70,9 @@ final class TxnRunner {
   /** A read changes nothing, so it is skipped if no client waits for the result. */
   private Reply range(RangeQuery query) {
     if (!replyWanted) {
-      return new Reply.Done(next.visible());
+      return new Reply.Done(next.replyRevision());
     }
     KeySpace keys = query.revision() > 0 ? draft.at(query.revision()) : draft.newest();
-    return new Reply.Range(RangeExecutor.hold(keys, query, next.visible(), budget));
+    return new Reply.Range(RangeExecutor.executeInMemory(keys, query, next.replyRevision(), budget));
   }
 }

@@ -24,7 +24,7 @@ public record AuthState(
   /** The name of the user that must exist, and of the role that has all permissions. */
   public static final String ROOT = "root";
 
-  public static final AuthState FRESH = new AuthState(false, 1, Bytes.EMPTY, new TreeMap<>(), new TreeMap<>());
+  public static final AuthState INITIAL = new AuthState(false, 1, Bytes.EMPTY, new TreeMap<>(), new TreeMap<>());
 
   /** Whether the user has the root role, which grants all permissions. */
   public boolean isRoot(String user) {
@@ -37,26 +37,26 @@ public record AuthState(
 
   /** Whether a user may read, or write, every key of a range. */
   public boolean permits(String user, Permission.Kind kind, KeyRange range) {
-    return isRoot(user) || rights(user, kind).cover(range);
+    return isRoot(user) || permittedRanges(user, kind).contains(range);
   }
 
   /** Returns the ranges that a user may read, or write, sorted and merged. */
   public List<KeyRange> permitted(String user, Permission.Kind kind) {
-    return isRoot(user) ? List.of(KeyRange.ALL) : rights(user, kind).ranges();
+    return isRoot(user) ? List.of(KeyRange.ALL) : permittedRanges(user, kind).ranges();
   }
 
-  private Rights rights(String user, Permission.Kind kind) {
+  private PermittedRanges permittedRanges(String user, Permission.Kind kind) {
     List<KeyRange> granted = roles(user).stream()
         .flatMap(name -> Stream.ofNullable(roles.get(name)))
         .flatMap(role -> role.permissions().stream())
         .filter(permission -> permission.kind().allows(kind))
         .map(Permission::range)
         .toList();
-    return new Rights(granted);
+    return new PermittedRanges(granted);
   }
 
   /** Applies a command by etcd's rules. */
-  public Change apply(AuthCommand command) {
+  public AuthResult apply(AuthCommand command) {
     return switch (command) {
       case AuthCommand.Enable(var next) -> enable(next);
       case AuthCommand.Disable _ -> to(enabled ? new AuthState(false, revision + 1, secret, users, roles) : this);
@@ -77,7 +77,7 @@ public record AuthState(
     };
   }
 
-  private Change enable(Bytes next) {
+  private AuthResult enable(Bytes next) {
     if (enabled) {
       return to(this);
     }
@@ -89,7 +89,7 @@ public record AuthState(
         : refused(AuthRefusal.NO_ROOT_ROLE);
   }
 
-  private Change deleteUser(String name) {
+  private AuthResult deleteUser(String name) {
     if (enabled && name.equals(ROOT)) {
       return refused(AuthRefusal.INVALID_MANAGEMENT);
     }
@@ -102,7 +102,7 @@ public record AuthState(
   }
 
   /** The root role can be granted even if it does not exist. */
-  private Change grantRole(String name, String role) {
+  private AuthResult grantRole(String name, String role) {
     User user = users.get(name);
     if (user == null) {
       return refused(AuthRefusal.USER_NOT_FOUND);
@@ -116,7 +116,7 @@ public record AuthState(
     return withUser(user.with(Stream.concat(user.roles().stream(), Stream.of(role)).sorted().toList()));
   }
 
-  private Change revokeRole(String name, String role) {
+  private AuthResult revokeRole(String name, String role) {
     if (enabled && name.equals(ROOT) && role.equals(ROOT)) {
       return refused(AuthRefusal.INVALID_MANAGEMENT);
     }
@@ -127,7 +127,7 @@ public record AuthState(
     return user.roles().contains(role) ? withUser(without(user, role)) : refused(AuthRefusal.ROLE_NOT_GRANTED);
   }
 
-  private Change deleteRole(String name) {
+  private AuthResult deleteRole(String name) {
     if (enabled && name.equals(ROOT)) {
       return refused(AuthRefusal.INVALID_MANAGEMENT);
     }
@@ -141,7 +141,7 @@ public record AuthState(
     return changed(nextUsers, nextRoles);
   }
 
-  private Change grantPermission(String name, Permission permission) {
+  private AuthResult grantPermission(String name, Permission permission) {
     return changeRole(name, role -> {
       var next = new ArrayList<>(role.permissions());
       next.removeIf(known -> known.isFor(permission.key(), permission.rangeEnd()));
@@ -151,7 +151,7 @@ public record AuthState(
     });
   }
 
-  private Change revokePermission(String name, Bytes key, Bytes end) {
+  private AuthResult revokePermission(String name, Bytes key, Bytes end) {
     Role role = roles.get(name);
     if (role != null && role.permissions().stream().noneMatch(known -> known.isFor(key, end))) {
       return refused(AuthRefusal.PERMISSION_NOT_GRANTED);
@@ -164,37 +164,37 @@ public record AuthState(
     return user.with(user.roles().stream().filter(held -> !held.equals(role)).toList());
   }
 
-  private Change changeUser(String name, UnaryOperator<User> change) {
+  private AuthResult changeUser(String name, UnaryOperator<User> change) {
     User user = users.get(name);
     return user == null ? refused(AuthRefusal.USER_NOT_FOUND) : withUser(change.apply(user));
   }
 
-  private Change changeRole(String name, UnaryOperator<Role> change) {
+  private AuthResult changeRole(String name, UnaryOperator<Role> change) {
     Role role = roles.get(name);
     return role == null ? refused(AuthRefusal.ROLE_NOT_FOUND) : withRole(change.apply(role));
   }
 
-  private Change withUser(User user) {
+  private AuthResult withUser(User user) {
     var next = new TreeMap<>(users);
     next.put(user.name(), user);
     return changed(next, roles);
   }
 
-  private Change withRole(Role role) {
+  private AuthResult withRole(Role role) {
     var next = new TreeMap<>(roles);
     next.put(role.name(), role);
     return changed(users, next);
   }
 
-  private Change changed(Map<String, User> nextUsers, Map<String, Role> nextRoles) {
+  private AuthResult changed(Map<String, User> nextUsers, Map<String, Role> nextRoles) {
     return to(new AuthState(enabled, revision + 1, secret, new TreeMap<>(nextUsers), new TreeMap<>(nextRoles)));
   }
 
-  private static Change to(AuthState next) {
-    return new Change.To(next);
+  private static AuthResult to(AuthState next) {
+    return new AuthResult.To(next);
   }
 
-  private static Change refused(AuthRefusal reason) {
-    return new Change.Refused(reason);
+  private static AuthResult refused(AuthRefusal reason) {
+    return new AuthResult.Refused(reason);
   }
 }

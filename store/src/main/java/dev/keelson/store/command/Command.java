@@ -70,10 +70,10 @@ public sealed interface Command {
    */
   record AddMember(Member member, int learnersMax) implements Command {
     /** etcd's default. Each learner loads the leader without adding fault tolerance. */
-    public static final int USUAL_LEARNERS_MAX = 1;
+    public static final int DEFAULT_LEARNERS_MAX = 1;
 
     public AddMember(Member member) {
-      this(member, USUAL_LEARNERS_MAX);
+      this(member, DEFAULT_LEARNERS_MAX);
     }
   }
 
@@ -112,7 +112,7 @@ public sealed interface Command {
   record Tree(TreeCommand command) implements Command {}
 
   /** Imports one part of another etcd's state. */
-  record Restore(Restoration part) implements Command {}
+  record Restore(RestorePart part) implements Command {}
 
   /** A change of users and roles, which have their own revision and leave that of keys alone. */
   record Auth(AuthCommand command) implements Command {}

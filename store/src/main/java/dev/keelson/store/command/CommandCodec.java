@@ -83,7 +83,7 @@ public final class CommandCodec {
           out.octet(PUBLISH_MEMBER).number(id).text(name).list(clientUrls, FieldWriter::text);
       case Command.ChangeMember(long id, var peerUrls) ->
           out.octet(CHANGE_MEMBER).number(id).list(peerUrls, FieldWriter::text);
-      case Command.AddMember(var member, int learnersMax) when learnersMax == Command.AddMember.USUAL_LEARNERS_MAX ->
+      case Command.AddMember(var member, int learnersMax) when learnersMax == Command.AddMember.DEFAULT_LEARNERS_MAX ->
           out.octet(ADD_MEMBER).member(member);
       case Command.AddMember(var member, int learnersMax) ->
           out.octet(ADD_MEMBER_WITH_LIMIT).member(member).number(learnersMax);
@@ -91,7 +91,7 @@ public final class CommandCodec {
       case Command.PromoteMember(long id) -> out.octet(PROMOTE_MEMBER).number(id);
       case Command.RaiseFormat(int _, var readers) -> out.octet(RAISE_FORMAT).list(readers, FieldWriter::number);
       case Command.Tree(var tree) -> TreeCommandCodec.write(out.octet(TREE), tree);
-      case Command.Restore(var part) -> Restoration.write(out.octet(RESTORE), part);
+      case Command.Restore(var part) -> RestorePart.write(out.octet(RESTORE), part);
       case Command.Auth(var auth) -> AuthCommandCodec.write(out.octet(AUTH), auth);
     }
   }
@@ -117,7 +117,7 @@ public final class CommandCodec {
       case PROMOTE_MEMBER -> new Command.PromoteMember(in.number());
       case RAISE_FORMAT -> new Command.RaiseFormat(version, in.list(FieldReader::number));
       case TREE -> new Command.Tree(TreeCommandCodec.read(in));
-      case RESTORE -> new Command.Restore(Restoration.read(in));
+      case RESTORE -> new Command.Restore(RestorePart.read(in));
       case AUTH -> new Command.Auth(AuthCommandCodec.read(in));
       default -> throw new IllegalArgumentException("command of unknown kind " + kind);
     };

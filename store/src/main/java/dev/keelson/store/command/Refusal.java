@@ -15,7 +15,7 @@ public sealed interface Refusal {
   record KeyNotFound() implements Refusal {}
 
   /** The response does not fit into memory. {@code done} is true if the request was executed anyway. */
-  record AnswerTooLong(boolean done) implements Refusal {}
+  record ResponseTooLarge(boolean done) implements Refusal {}
 
   /** A range that is not sorted by key has more keys than fit into memory. */
   record TooMuchToSort() implements Refusal {}

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The target revision of physical compaction, and its progress. Thread-safe. */
 final class CompactionGoal {
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition moved = lock.newCondition();
+  private final Condition changed = lock.newCondition();
   private long goal;
   private long done;
   private boolean stopped;
@@ -24,7 +24,7 @@ final class CompactionGoal {
     change(() -> goal = Math.max(goal, revision));
   }
 
-  void done(long revision) {
+  void markDone(long revision) {
     change(() -> done = revision);
   }
 
@@ -58,7 +58,7 @@ final class CompactionGoal {
         if (stopped) {
           throw new StoreFailure("the store was closed before the compaction to revision " + wanted + " finished");
         }
-        moved.await();
+        changed.await();
       }
     } finally {
       lock.unlock();
@@ -69,7 +69,7 @@ final class CompactionGoal {
     lock.lock();
     try {
       change.run();
-      moved.signalAll();
+      changed.signalAll();
     } finally {
       lock.unlock();
     }

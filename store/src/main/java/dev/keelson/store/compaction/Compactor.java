@@ -66,7 +66,7 @@ public final class Compactor implements AutoCloseable {
     }
     try {
       step.run(revision.getAsLong());
-      goal.done(step.done());
+      goal.markDone(step.done());
       return Next.now();
     } catch (RuntimeException e) {
       LOG.error("compaction failed; it will resume after a restart", e);

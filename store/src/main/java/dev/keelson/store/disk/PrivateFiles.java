@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class PrivateFiles {
   private static final Logger LOG = LoggerFactory.getLogger(PrivateFiles.class);
 
-  private static final Set<PosixFilePermission> OWNERS = EnumSet.of(
+  private static final Set<PosixFilePermission> OWNER_ONLY = EnumSet.of(
       PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE);
 
   private PrivateFiles() {}
@@ -43,10 +43,10 @@ public final class PrivateFiles {
       changed.add(missing.resolveSibling(""));
     }
     if (!changed.isEmpty()) {
-      Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(OWNERS));
+      Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
     }
-    for (Path around : changed) {
-      disk.force(around);
+    for (Path parent : changed) {
+      disk.force(parent);
     }
   }
 
@@ -77,10 +77,10 @@ public final class PrivateFiles {
   /** Removes other users' permissions from one file or directory. Only warns if that is not permitted. */
   public static void restrict(Path path) throws IOException {
     Set<PosixFilePermission> before = Files.getPosixFilePermissions(path);
-    if (OWNERS.containsAll(before)) {
+    if (OWNER_ONLY.containsAll(before)) {
       return;
     }
-    Set<PosixFilePermission> after = EnumSet.copyOf(OWNERS);
+    Set<PosixFilePermission> after = EnumSet.copyOf(OWNER_ONLY);
     after.retainAll(before);
     try {
       Files.setPosixFilePermissions(path, after);

@@ -61,7 +61,7 @@ public final class StoreCopy implements AutoCloseable {
     try (FileChannel copy = FileChannel.open(state.resolve(manifest.name()), StandardOpenOption.WRITE)) {
       copy.truncate(manifest.bytes()).force(true); // later records name files that were not opened
     }
-    StoreDirectory.point(store, manifest.state());
+    StoreDirectory.writePointer(store, manifest.state());
   }
 
   @Override

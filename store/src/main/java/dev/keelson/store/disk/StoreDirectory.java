@@ -41,26 +41,26 @@ public final class StoreDirectory {
             + " directory to start empty");
       }
       PrivateFiles.create(directory.resolve(STATE_PREFIX + 1));
-      point(directory, STATE_PREFIX + 1);
+      writePointer(directory, STATE_PREFIX + 1);
     }
     if (STATE_PREFIX.startsWith(Files.readString(pointer).trim())) { // empty, zeroed or cut short
       if (states.size() != 1) {
         throw new DamagedData("the file " + pointer + " is damaged. It names one of " + states + " as the current"
             + " state: write that name into the file, or replace this member");
       }
-      point(directory, states.getFirst().getFileName().toString());
+      writePointer(directory, states.getFirst().getFileName().toString());
     }
-    var home = new StoreDirectory(directory, directory.resolve(Files.readString(pointer).strip()));
-    if (!Files.isDirectory(home.live)) {
-      throw new DamagedData("the store in " + directory + " is missing its state directory " + home.live
+    var opened = new StoreDirectory(directory, directory.resolve(Files.readString(pointer).strip()));
+    if (!Files.isDirectory(opened.live)) {
+      throw new DamagedData("the store in " + directory + " is missing its state directory " + opened.live
           + ": restore it, or remove the store's directory to start empty");
     }
     for (Path state : states) {
-      if (!state.equals(home.live)) {
+      if (!state.equals(opened.live)) {
         delete(state);
       }
     }
-    return home;
+    return opened;
   }
 
   public Path live() {
@@ -69,28 +69,28 @@ public final class StoreDirectory {
 
   /** Moves {@code copy} next to the live state, and forces it to disk, as its author may not have done that. */
   public Path adopt(Path copy) throws IOException {
-    Path target = spare();
+    Path target = nextStatePath();
     Files.move(copy, target);
     sync(target);
     return target;
   }
 
   /** Returns a free path for another state. */
-  public Path spare() throws IOException {
+  public Path nextStatePath() throws IOException {
     Path target = directory.resolve(STATE_PREFIX + (number(live) + 1));
     delete(target);
     return target;
   }
 
   /** The next start opens {@code state}; this process continues with its present one. */
-  public void keep(Path state) throws IOException {
+  public void useAtNextStart(Path state) throws IOException {
     sync(state);
-    point(directory, state.getFileName().toString());
+    writePointer(directory, state.getFileName().toString());
   }
 
   /** Makes {@code state} the live one, which the next start opens too. */
   public void makeLive(Path state) throws IOException {
-    point(directory, state.getFileName().toString());
+    writePointer(directory, state.getFileName().toString());
     live = state;
   }
 
@@ -130,7 +130,7 @@ public final class StoreDirectory {
   }
 
   /** Replaces the pointer file atomically and durably. */
-  static void point(Path directory, String name) throws IOException {
+  static void writePointer(Path directory, String name) throws IOException {
     AtomicFile.at(directory.resolve(POINTER)).write(name + "\n");
   }
 

@@ -22,7 +22,7 @@ public final class Batch implements AutoCloseable {
   private static final long WAITING_BYTES_MAX = 2 << 20;
   private static final byte[] NO_VALUE = new byte[0];
 
-  private final LongConsumer grown;
+  private final LongConsumer onGrowth;
   private final List<Change> waiting = new ArrayList<>();
   private WriteBatch rows = new WriteBatch();
   private long waitingBytes;
@@ -47,9 +47,9 @@ public final class Batch implements AutoCloseable {
     this(_ -> { });
   }
 
-  /** @param grown called after each row with the bytes of all rows; may write and clear the batch */
-  public Batch(LongConsumer grown) {
-    this.grown = grown;
+  /** @param onGrowth called after each row with the bytes of all rows; may write and clear the batch */
+  public Batch(LongConsumer onGrowth) {
+    this.onGrowth = onGrowth;
   }
 
   public void put(byte[] key, byte[] value) {
@@ -92,7 +92,7 @@ public final class Batch implements AutoCloseable {
   }
 
   WriteBatch rows() {
-    passWaiting();
+    drainWaiting();
     return rows;
   }
 
@@ -101,25 +101,25 @@ public final class Batch implements AutoCloseable {
     waitingBytes += key.length + value.length;
     bytes += key.length + value.length;
     if (waiting.size() >= WAITING_ROWS_MAX || waitingBytes >= WAITING_BYTES_MAX) {
-      passWaiting();
+      drainWaiting();
     }
-    grown.accept(bytes);
+    onGrowth.accept(bytes);
   }
 
-  private void passWaiting() {
+  private void drainWaiting() {
     waiting.sort(null); // stable
     int count = waiting.size();
     for (int i = 0; i < count; i++) {
       Change change = waiting.get(i);
       if (i + 1 == count || !change.isReplacedBy(waiting.get(i + 1))) {
-        pass(change);
+        addToNative(change);
       }
     }
     waiting.clear();
     waitingBytes = 0;
   }
 
-  private void pass(Change change) {
+  private void addToNative(Change change) {
     try {
       switch (change.kind) {
         case PUT -> rows.put(change.key, change.value);

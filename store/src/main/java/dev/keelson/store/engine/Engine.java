@@ -24,8 +24,8 @@ import org.rocksdb.WriteOptions;
 /**
  * An open RocksDB database of sorted rows. Thread-safe, except for {@link #applying}.
  *
- * <p>It stays open as long as it is in use: by its owner, and by every {@link Reading}. So a reader that is still busy
- * while the store is closed or replaced continues undisturbed, and the last user frees the native memory.
+ * <p>It stays open as long as it is in use: by its owner, and by every {@link RowReader}. So a reader that is still
+ * busy while the store is closed or replaced continues undisturbed, and the last user frees the native memory.
  *
  * <p>There is one column family and no write-ahead log, because the replicated log has that role. A batch is atomic,
  * and memory tables reach the disk in the order in which they were written, so the state after a crash is always a
@@ -37,10 +37,10 @@ public final class Engine {
   private final RocksDB db;
   private final WriteOptions writeOptions;
   private final CompactRangeOptions rewriteOptions;
-  private final Reading newest;
-  private final Reading applying;
+  private final RowReader newest;
+  private final RowReader applying;
   private final ReferenceCount references = new ReferenceCount();
-  private Runnable afterwards = () -> {};
+  private Runnable onClosed = () -> {};
   private volatile @Nullable String damage;
 
   private Engine(Path directory, Tuning tuning, RocksDB db) {
@@ -50,8 +50,8 @@ public final class Engine {
     this.writeOptions = new WriteOptions().setDisableWAL(true);
     this.rewriteOptions = new CompactRangeOptions().setExclusiveManualCompaction(false).setCanceled(false)
         .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
-    this.newest = Reading.newest(this, db);
-    this.applying = Reading.newest(this, db);
+    this.newest = RowReader.newest(this, db);
+    this.applying = RowReader.newest(this, db);
   }
 
   /** Opens or creates the database in {@code directory}; its parent must exist. */
@@ -76,7 +76,7 @@ public final class Engine {
   }
 
   /** Reads one row of a database that no process has open, such as a checkpoint; null if it does not exist. */
-  public static byte @Nullable [] rowOf(Path directory, byte[] key) throws IOException {
+  public static byte @Nullable [] readRow(Path directory, byte[] key) throws IOException {
     RocksDB.loadLibrary();
     try (var options = new Options(); var db = RocksDB.openReadOnly(options, directory.toString())) {
       return db.get(key);
@@ -90,25 +90,25 @@ public final class Engine {
   }
 
   /** Acquires a reference, which must be released. Returns false if the engine is closed. */
-  public boolean hold() {
-    return references.enter();
+  public boolean retain() {
+    return references.retain();
   }
 
   public void release() {
-    if (references.leave()) {
+    if (references.release()) {
       newest.close();
       applying.close();
       writeOptions.close();
       rewriteOptions.close();
       db.close();
       tuning.close();
-      afterwards.run();
+      onClosed.run();
     }
   }
 
   /** Stops background work, and releases the owner's reference. {@code then} runs after the last one is released. */
   public void retire(Runnable then) {
-    afterwards = then;
+    onClosed = then;
     db.cancelAllBackgroundWork(true);
     release();
   }
@@ -123,28 +123,28 @@ public final class Engine {
   }
 
   /** Returns a reader that always sees the latest writes. It lives as long as the engine; do not close it. */
-  public Reading newest() {
+  public RowReader newest() {
     return newest;
   }
 
   /** Returns the applying thread's own reader of the latest writes, which that thread may pin to a snapshot. */
-  public Reading applying() {
+  public RowReader applying() {
     return applying;
   }
 
   /** Reads the state of this moment until it is closed. */
-  public Reading snapshot() {
-    if (!references.enter()) {
+  public RowReader snapshot() {
+    if (!references.retain()) {
       throw new IllegalStateException("the store in " + directory + " is closed");
     }
-    return Reading.pinned(this, db);
+    return RowReader.pinned(this, db);
   }
 
   public void flush() throws IOException {
     try (var options = new FlushOptions().setWaitForFlush(true)) {
       db.flush(options);
     } catch (RocksDBException e) {
-      throw new IOException("cannot flush the store in " + directory + ": " + e.getMessage(), noted(e));
+      throw new IOException("cannot flush the store in " + directory + ": " + e.getMessage(), recordDamage(e));
     }
   }
 
@@ -163,7 +163,7 @@ public final class Engine {
       db.compactRange(null, null, null, rewriteOptions);
     } catch (RocksDBException e) {
       if (!rewriteOptions.canceled()) {
-        throw new IOException("cannot compact the store in " + directory + ": " + e.getMessage(), noted(e));
+        throw new IOException("cannot compact the store in " + directory + ": " + e.getMessage(), recordDamage(e));
       }
     }
   }
@@ -212,7 +212,8 @@ public final class Engine {
   }
 
   StoreFailure failure(String doing, RocksDBException cause) {
-    return new StoreFailure("cannot " + doing + " the store in " + directory + ": " + cause.getMessage(), noted(cause));
+    return new StoreFailure("cannot " + doing + " the store in " + directory + ": " + cause.getMessage(),
+        recordDamage(cause));
   }
 
   /** Returns the damage that an operation has found since the database was opened. */
@@ -220,7 +221,7 @@ public final class Engine {
     return Optional.ofNullable(damage);
   }
 
-  private Exception noted(RocksDBException failure) {
+  private Exception recordDamage(RocksDBException failure) {
     var classified = Corruption.classify(failure);
     if (classified instanceof DamagedData) {
       damage = classified.getMessage();

@@ -10,7 +10,7 @@ final class ReferenceCount {
   private final AtomicInteger count = new AtomicInteger(1);
 
   /** Acquires a reference. Returns false if the count has reached zero. */
-  boolean enter() {
+  boolean retain() {
     int seen = count.get();
     while (seen > 0) {
       if (count.compareAndSet(seen, seen + 1)) {
@@ -22,7 +22,7 @@ final class ReferenceCount {
   }
 
   /** Releases a reference. Returns true for the last one; the caller must then close the object. */
-  boolean leave() {
+  boolean release() {
     int left = count.decrementAndGet();
     if (left < 0) {
       throw new IllegalStateException("released more often than held");

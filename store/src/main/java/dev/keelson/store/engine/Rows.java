@@ -6,15 +6,15 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 
-/** A cursor over rows in key order. Used by one thread at a time; must be closed before its {@link Reading}. */
+/** A cursor over rows in key order. Used by one thread at a time; must be closed before its {@link RowReader}. */
 public final class Rows implements AutoCloseable {
-  private static final int KEY_BYTES_USUAL = 256;
+  private static final int INITIAL_KEY_BYTES = 256;
 
   private final Engine engine;
   private final RocksIterator iterator;
   private final ReadOptions options;
   private final Slice end;
-  private byte[] keyBuffer = new byte[KEY_BYTES_USUAL];
+  private byte[] keyBuffer = new byte[INITIAL_KEY_BYTES];
 
   Rows(Engine engine, RocksIterator iterator, ReadOptions options, Slice end) {
     this.engine = engine;

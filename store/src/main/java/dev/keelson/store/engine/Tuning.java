@@ -31,7 +31,7 @@ final class Tuning implements AutoCloseable {
   private static final int MEMTABLES = 8;
 
   /** The number of memtables flushed into one file, which keeps only the newest of a key's current rows. */
-  private static final int MEMTABLES_OF_A_FILE = 4;
+  private static final int MEMTABLES_PER_FILE = 4;
 
   /**
    * Most merged data is in the spaces of current rows and of history, whose keys arrive in no order, so each merge with
@@ -77,10 +77,10 @@ final class Tuning implements AutoCloseable {
    * need no search, and the sorted rows of a {@link Batch} a short one. The Java API has no setter for this option.
    */
   private static Options withInsertHints() {
-    var named = new Properties();
-    named.setProperty("memtable_insert_with_hint_prefix_extractor", "fixed:2");
-    try (var family = ColumnFamilyOptions.getColumnFamilyOptionsFromProps(named); var database = new DBOptions()) {
-      return new Options(database, requireNonNull(family, "RocksDB rejects the options " + named));
+    var properties = new Properties();
+    properties.setProperty("memtable_insert_with_hint_prefix_extractor", "fixed:2");
+    try (var family = ColumnFamilyOptions.getColumnFamilyOptionsFromProps(properties); var database = new DBOptions()) {
+      return new Options(database, requireNonNull(family, "RocksDB rejects the options " + properties));
     }
   }
 
@@ -99,7 +99,7 @@ final class Tuning implements AutoCloseable {
         .setFormatVersion(6));
     options.setWriteBufferSize(memtableBytes / MEMTABLES);
     options.setMaxWriteBufferNumber(MEMTABLES);
-    options.setMinWriteBufferNumberToMerge(MEMTABLES_OF_A_FILE);
+    options.setMinWriteBufferNumberToMerge(MEMTABLES_PER_FILE);
     options.setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_RATIO);
     options.setMemtableWholeKeyFiltering(true);
     // Only the last level is compressed, because the others are soon merged again.

@@ -23,7 +23,7 @@ public final class Lessor {
   private final Map<Long, Running> leases = new HashMap<>();
 
   /** When to report each lease as expired: at its expiry, or at the next retry after a report. */
-  private final Deadlines ends = new Deadlines();
+  private final Deadlines expiries = new Deadlines();
 
   private final Deadlines checkpoints = new Deadlines();
   private boolean primary;
@@ -36,13 +36,13 @@ public final class Lessor {
     demote();
     primary = true;
     List<Lease> soonestFirst = replicated.stream().sorted(Comparator.comparingLong(Lessor::leftSeconds)).toList();
-    long[] natural = soonestFirst.stream()
+    long[] expiryNanos = soonestFirst.stream()
         .mapToLong(lease -> nowNanos + leftSeconds(lease) * SECOND_NANOS + extensionNanos)
         .toArray();
-    long[] spread = Spread.later(natural, Limits.LEASE_EXPIRIES_PER_SECOND_MAX);
+    long[] spread = ExpirySpread.delay(expiryNanos, Limits.LEASE_EXPIRIES_PER_SECOND_MAX);
     for (int i = 0; i < spread.length; i++) {
       Lease lease = soonestFirst.get(i);
-      run(lease.id(), new Running(lease.ttlSeconds(), spread[i], lease.remainingSeconds() > 0), nowNanos);
+      schedule(lease.id(), new Running(lease.ttlSeconds(), spread[i], lease.remainingSeconds() > 0), nowNanos);
     }
   }
 
@@ -50,7 +50,7 @@ public final class Lessor {
   public void demote() {
     primary = false;
     leases.clear();
-    ends.clear();
+    expiries.clear();
     checkpoints.clear();
   }
 
@@ -60,13 +60,13 @@ public final class Lessor {
 
   public void granted(long id, long ttlSeconds, long nowNanos) {
     if (primary) {
-      run(id, new Running(ttlSeconds, nowNanos + ttlSeconds * SECOND_NANOS, false), nowNanos);
+      schedule(id, new Running(ttlSeconds, nowNanos + ttlSeconds * SECOND_NANOS, false), nowNanos);
     }
   }
 
   public void revoked(long id) {
     leases.remove(id);
-    ends.remove(id);
+    expiries.remove(id);
     checkpoints.remove(id);
   }
 
@@ -77,7 +77,7 @@ public final class Lessor {
       return OptionalLong.empty();
     }
     long endNanos = nowNanos + lease.ttlSeconds * SECOND_NANOS;
-    run(id, new Running(lease.ttlSeconds, endNanos, lease.checkpointed), nowNanos);
+    schedule(id, new Running(lease.ttlSeconds, endNanos, lease.checkpointed), nowNanos);
     if (lease.checkpointed) {
       checkpoints.set(id, nowNanos); // the replicated remainder is too small now
     }
@@ -91,10 +91,10 @@ public final class Lessor {
   }
 
   /** Returns up to {@code max} expired leases, earliest first. Each is returned again after the retry interval. */
-  public List<Long> expired(long nowNanos, int max) {
-    List<Long> named = take(ends, nowNanos, max);
-    named.forEach(id -> ends.set(id, nowNanos + Limits.EXPIRED_RETRY.toNanos()));
-    return named;
+  public List<Long> takeExpired(long nowNanos, int max) {
+    List<Long> ids = take(expiries, nowNanos, max);
+    ids.forEach(id -> expiries.set(id, nowNanos + Limits.EXPIRED_RETRY.toNanos()));
+    return ids;
   }
 
   /** Returns the leases that are due for a checkpoint, with their remaining TTL; 0 stands for the full TTL. */
@@ -120,9 +120,9 @@ public final class Lessor {
     }
   }
 
-  /** Returns when {@link #expired} will next have a result; empty while there are no leases. */
-  public OptionalLong nextEndNanos() {
-    return ends.firstNanos();
+  /** Returns when {@link #takeExpired} will next have a result; empty while there are no leases. */
+  public OptionalLong nextExpiryNanos() {
+    return expiries.firstNanos();
   }
 
   /** Returns when the next checkpoint is due. */
@@ -133,13 +133,13 @@ public final class Lessor {
   private Lease checkpoint(long id, Running lease, long nowNanos) {
     long leftSeconds = Math.ceilDiv(lease.endNanos - nowNanos, SECOND_NANOS);
     long remainingSeconds = leftSeconds < lease.ttlSeconds ? leftSeconds : 0;
-    run(id, new Running(lease.ttlSeconds, lease.endNanos, remainingSeconds > 0), nowNanos);
+    schedule(id, new Running(lease.ttlSeconds, lease.endNanos, remainingSeconds > 0), nowNanos);
     return new Lease(id, lease.ttlSeconds, remainingSeconds);
   }
 
-  private void run(long id, Running lease, long nowNanos) {
+  private void schedule(long id, Running lease, long nowNanos) {
     leases.put(id, lease);
-    ends.set(id, lease.endNanos);
+    expiries.set(id, lease.endNanos);
     if (lease.endNanos - nowNanos > Limits.CHECKPOINT_INTERVAL.toNanos()) {
       checkpoints.set(id, nowNanos + Limits.CHECKPOINT_INTERVAL.toNanos());
     } else {

@@ -20,17 +20,17 @@ public final class Inbox<T> {
     this.afterwards = afterwards;
   }
 
-  public void put(T thing) {
-    waiting.add(thing);
+  public void put(T item) {
+    waiting.add(item);
     if (woken.compareAndSet(false, true)) {
-      loop.post(this::empty);
+      loop.post(this::drain);
     }
   }
 
-  private void empty() {
+  private void drain() {
     woken.set(false); // before the first poll: what comes later wakes the loop again
-    for (T thing = waiting.poll(); thing != null; thing = waiting.poll()) {
-      each.accept(thing);
+    for (T item = waiting.poll(); item != null; item = waiting.poll()) {
+      each.accept(item);
     }
     afterwards.run();
   }

@@ -19,8 +19,8 @@ public interface Loop extends AutoCloseable {
   Timer after(Duration delay, Runnable task);
 
   /** Passes the future's result or failure to the callback on the loop; the other argument is null. Thread-safe. */
-  default <T> void deliver(CompletableFuture<T> future, BiConsumer<@Nullable T, @Nullable Throwable> taker) {
-    CompletableFuture<T> _ = future.whenComplete((value, failure) -> post(() -> taker.accept(value, failure)));
+  default <T> void deliver(CompletableFuture<T> future, BiConsumer<@Nullable T, @Nullable Throwable> callback) {
+    CompletableFuture<T> _ = future.whenComplete((value, failure) -> post(() -> callback.accept(value, failure)));
   }
 
   /** Throws unless the caller is the loop. Methods that use the loop's state call it first. */

@@ -14,26 +14,26 @@ public final class ThreadLoop implements Loop {
   static final int TASKS_MAX = 1 << 20;
 
   /** A task takes microseconds; a member has two seconds to stop. */
-  private static final Duration STOP_MAX = Duration.ofSeconds(1);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
   private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>(TASKS_MAX);
   private final TimerQueue timerQueue = new TimerQueue();
   private final Time time;
-  private final Consumer<Throwable> faults;
+  private final Consumer<Throwable> onFailure;
   private final Thread owner;
   private volatile boolean closed;
 
-  private ThreadLoop(String name, Time time, Consumer<Throwable> faults) {
+  private ThreadLoop(String name, Time time, Consumer<Throwable> onFailure) {
     this.time = time;
-    this.faults = faults;
+    this.onFailure = onFailure;
     this.owner = Thread.ofPlatform().name(name).daemon().unstarted(this::run);
   }
 
   /**
    * If a task throws, the loop ends, because its state can no longer be trusted, and the callback gets the exception.
    */
-  public static ThreadLoop start(String name, Time time, Consumer<Throwable> faults) {
-    var loop = new ThreadLoop(name, time, faults);
+  public static ThreadLoop start(String name, Time time, Consumer<Throwable> onFailure) {
+    var loop = new ThreadLoop(name, time, onFailure);
     loop.owner.start();
     return loop;
   }
@@ -70,7 +70,7 @@ public final class ThreadLoop implements Loop {
       return;
     }
     try {
-      owner.join(STOP_MAX);
+      owner.join(STOP_TIMEOUT);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
@@ -87,13 +87,13 @@ public final class ThreadLoop implements Loop {
         if (task != null) {
           task.run();
         }
-        timerQueue.due(time.monotonicNanos(), Runnable::run);
+        timerQueue.runDue(time.monotonicNanos(), Runnable::run);
       }
     } catch (InterruptedException stopped) {
       closed = true;
-    } catch (RuntimeException | Error broken) {
+    } catch (RuntimeException | Error failure) {
       closed = true;
-      faults.accept(broken);
+      onFailure.accept(failure);
     }
   }
 

@@ -11,10 +11,10 @@ public final class TimerQueue {
 
   private final TreeSet<Entry> entries = new TreeSet<>(
       Comparator.<Entry>comparingLong(Entry::atNanos).thenComparingLong(Entry::order));
-  private long ordered;
+  private long nextOrder;
 
   public Loop.Timer add(long atNanos, Runnable task) {
-    var entry = new Entry(atNanos, ordered++, task);
+    var entry = new Entry(atNanos, nextOrder++, task);
     entries.add(entry);
     return () -> entries.remove(entry);
   }
@@ -25,8 +25,8 @@ public final class TimerQueue {
   }
 
   /** Runs the due tasks, earliest first. Tasks added meanwhile wait for the next call. */
-  public void due(long nowNanos, Consumer<Runnable> runner) {
-    long ordersBefore = ordered;
+  public void runDue(long nowNanos, Consumer<Runnable> runner) {
+    long ordersBefore = nextOrder;
     while (!entries.isEmpty() && entries.first().atNanos() <= nowNanos && entries.first().order() < ordersBefore) {
       runner.accept(entries.removeFirst().task());
     }

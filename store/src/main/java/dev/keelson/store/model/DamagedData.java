@@ -18,7 +18,7 @@ public final class DamagedData extends IOException {
   }
 
   /** Whether that failure is damage, or was caused by it. */
-  public static boolean explains(Throwable failure) {
-    return failure instanceof DamagedData || (failure.getCause() != null && explains(failure.getCause()));
+  public static boolean isCauseOf(Throwable failure) {
+    return failure instanceof DamagedData || (failure.getCause() != null && isCauseOf(failure.getCause()));
   }
 }

@@ -9,7 +9,7 @@ public final class Limits {
   public static final long COMMIT_BYTES_HELD_MAX = 4L * 1_536 * 1_024;
 
   /** The most keys of a range deletion that its log entry tracks one by one. More are tracked as one range. */
-  public static final int ERASED_KEYS_NOTED_MAX = 128;
+  public static final int DELETED_KEYS_TRACKED_MAX = 128;
 
   /** Rows that one step of physical compaction removes: about a millisecond, so that it never delays a write. */
   public static final int COMPACTION_EVENTS_PER_STEP = 2_000;
@@ -37,7 +37,7 @@ public final class Limits {
    * The largest response that cannot be streamed: that of a transaction, or the previous values of a deletion. It is
    * copied twice before it is sent, and the heap is small.
    */
-  public static final long ANSWER_BYTES_HELD_MAX = 16L << 20;
+  public static final long RESPONSE_BYTES_HELD_MAX = 16L << 20;
 
   /**
    * The total memory for ranges that are not sorted by key: about 200,000 keys. Values count only if they are the sort

@@ -1,10 +1,10 @@
 package dev.keelson.store.mvcc;
 
-import dev.keelson.store.engine.Reading;
+import dev.keelson.store.engine.RowReader;
 import dev.keelson.store.engine.Rows;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyRange;
-import dev.keelson.store.mvcc.KnownCounts.Count;
+import dev.keelson.store.mvcc.RangeCountCache.Count;
 import dev.keelson.store.row.EventRow;
 import dev.keelson.store.row.RowKey;
 import dev.keelson.store.row.StateRow;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param keys the keys of {@code reading} at {@code revision}
  * @param state the state row of {@code reading}
  */
-public record CountedKeys(KeySpace keys, long revision, Reading reading, StateRow state, KnownCounts known)
+public record CountedKeys(KeySpace keys, long revision, RowReader reading, StateRow state, RangeCountCache known)
     implements KeySpace {
   /** Reading an event costs about as much as counting this many keys. */
   private static final int KEYS_PER_EVENT = 4;

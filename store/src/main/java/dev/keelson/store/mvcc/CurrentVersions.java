@@ -1,6 +1,6 @@
 package dev.keelson.store.mvcc;
 
-import dev.keelson.store.engine.Reading;
+import dev.keelson.store.engine.RowReader;
 import dev.keelson.store.engine.Rows;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyRange;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class CurrentVersions implements Versions {
   private final @Nullable Rows rows;
 
-  CurrentVersions(Reading reading, KeyRange range) {
+  CurrentVersions(RowReader reading, KeyRange range) {
     rows = range.isEmpty() ? null : reading.rows(RowKey.current(range.from()), RowKey.currentEnd(range));
   }
 

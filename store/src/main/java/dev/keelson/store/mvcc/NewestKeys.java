@@ -1,6 +1,6 @@
 package dev.keelson.store.mvcc;
 
-import dev.keelson.store.engine.Reading;
+import dev.keelson.store.engine.RowReader;
 import dev.keelson.store.engine.Rows;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyRange;
@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The keys at the newest revision. Counting them does not read values. */
 public final class NewestKeys implements KeySpace {
-  private final Reading reading;
+  private final RowReader reading;
   private final long keyCount;
 
   /** {@code keyCount} is the number of all keys, from the state row of the same reading. */
-  public NewestKeys(Reading reading, long keyCount) {
+  public NewestKeys(RowReader reading, long keyCount) {
     this.reading = reading;
     this.keyCount = keyCount;
   }

@@ -1,6 +1,6 @@
 package dev.keelson.store.mvcc;
 
-import dev.keelson.store.engine.Reading;
+import dev.keelson.store.engine.RowReader;
 import dev.keelson.store.engine.Rows;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyRange;
@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * the current rows or from the history, so a range is a plain merge of the two.
  */
 public final class OlderKeys implements KeySpace {
-  private final Reading reading;
+  private final RowReader reading;
   private final long revision;
 
-  public OlderKeys(Reading reading, long revision) {
+  public OlderKeys(RowReader reading, long revision) {
     this.reading = reading;
     this.revision = revision;
   }

@@ -39,7 +39,7 @@ public final class RangeExecutor {
    * Builds the whole result in memory. It is incomplete if the budget is exceeded. {@code revision} is the store's
    * revision for the response.
    */
-  public static RangeResult hold(KeySpace keys, RangeQuery query, long revision, ResultBudget budget) {
+  public static RangeResult executeInMemory(KeySpace keys, RangeQuery query, long revision, ResultBudget budget) {
     if (query.countOnly()) {
       return new RangeResult(revision, List.of(), false, keys.count(query.range()));
     }
@@ -49,30 +49,30 @@ public final class RangeExecutor {
 
   private static RangeResult inKeyOrder(
       KeySpace keys, RangeQuery query, long limit, long revision, ResultBudget budget) {
-    try (var pass = new KeyOrderScan(keys, query, limit)) {
+    try (var scan = new KeyOrderScan(keys, query, limit)) {
       var kvs = new ArrayList<KeyValue>();
-      for (var kv = pass.next(); kv != null && budget.take(shown(query, kv)); kv = pass.next()) {
-        kvs.add(shown(query, kv));
+      for (var kv = scan.next(); kv != null && budget.take(project(query, kv)); kv = scan.next()) {
+        kvs.add(project(query, kv));
       }
-      return new RangeResult(revision, kvs, pass.more(), pass.count());
+      return new RangeResult(revision, kvs, scan.more(), scan.count());
     }
   }
 
   private static RangeResult sorted(KeySpace keys, RangeQuery query, long revision, ResultBudget budget) {
-    try (var pass = new KeyOrderScan(keys, query, fetchMax(query))) {
+    try (var scan = new KeyOrderScan(keys, query, fetchMax(query))) {
       var sorted = new SortedRows(query, Long.MAX_VALUE);
-      for (var kv = pass.next(); kv != null && !budget.exceeded(); kv = pass.next()) {
+      for (var kv = scan.next(); kv != null && !budget.exceeded(); kv = scan.next()) {
         long before = sorted.heldBytes();
         sorted.add(kv);
         budget.take(sorted.heldBytes() - before);
       }
-      var kvs = sorted.inOrder().stream().map(kv -> shown(query, kv)).toList();
-      return new RangeResult(revision, kvs, sorted.dropped(), pass.count());
+      var kvs = sorted.inOrder().stream().map(kv -> project(query, kv)).toList();
+      return new RangeResult(revision, kvs, sorted.dropped(), scan.count());
     }
   }
 
   /** Drops the value if the query wants only keys. */
-  public static KeyValue shown(RangeQuery query, KeyValue kv) {
+  public static KeyValue project(RangeQuery query, KeyValue kv) {
     return query.keysOnly() ? kv.withoutValue() : kv;
   }
 
@@ -80,7 +80,7 @@ public final class RangeExecutor {
   public static long fetchMax(RangeQuery query) {
     long limit = Math.max(query.limit(), 0);
     boolean everything = limit == 0 || limit == Long.MAX_VALUE || query.order() != RangeQuery.Order.NONE
-        || RangeFilter.present(query);
+        || RangeFilter.isSet(query);
     return everything ? 0 : limit + 1;
   }
 }

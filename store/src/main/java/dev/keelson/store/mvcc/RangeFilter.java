@@ -7,13 +7,13 @@ import dev.keelson.store.model.KeyValue;
 final class RangeFilter {
   private RangeFilter() {}
 
-  static boolean present(RangeQuery query) {
+  static boolean isSet(RangeQuery query) {
     return query.minModRevision() != 0 || query.maxModRevision() != 0 || query.minCreateRevision() != 0
         || query.maxCreateRevision() != 0;
   }
 
   static boolean accepts(RangeQuery query, KeyValue kv) {
-    if (!present(query)) {
+    if (!isSet(query)) {
       return true;
     }
     return within(kv.modRevision(), query.minModRevision(), query.maxModRevision())

@@ -8,7 +8,7 @@ public final class ResultBudget {
   /** The heap overhead of one row. */
   private static final int ROW_OVERHEAD_BYTES = 100;
 
-  private long leftBytes = Limits.ANSWER_BYTES_HELD_MAX;
+  private long leftBytes = Limits.RESPONSE_BYTES_HELD_MAX;
   private boolean exceeded;
 
   /** Adds a row. Returns false from the first time that the limit is exceeded. */

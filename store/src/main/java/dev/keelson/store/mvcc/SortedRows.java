@@ -43,10 +43,10 @@ public final class SortedRows {
   }
 
   public void add(KeyValue kv) {
-    int body = RangeExecutor.shown(query, kv).wireSize();
+    int body = RangeExecutor.project(query, kv).wireSize();
     put(new Row(hasNoValues ? kv.withoutValue() : kv, 1 + Varint.size(body) + body));
     if (max > 0 && worstFirst.size() > max) {
-      take(worstFirst.remove());
+      subtract(worstFirst.remove());
       dropped = true;
     }
     if (!hasNoValues && wireBytes > wireBytesMax && query.target() != RangeQuery.Target.VALUE) {
@@ -82,11 +82,11 @@ public final class SortedRows {
 
   private void dropValues() {
     hasNoValues = true;
-    List<Row> heavy = List.copyOf(worstFirst);
+    List<Row> withValues = List.copyOf(worstFirst);
     worstFirst.clear();
     heldBytes = 0;
     wireBytes = 0;
-    heavy.forEach(row -> put(new Row(row.kv.withoutValue(), row.wireBytes)));
+    withValues.forEach(row -> put(new Row(row.kv.withoutValue(), row.wireBytes)));
   }
 
   private void put(Row row) {
@@ -95,7 +95,7 @@ public final class SortedRows {
     wireBytes += row.wireBytes;
   }
 
-  private void take(Row row) {
+  private void subtract(Row row) {
     heldBytes -= row.heldBytes();
     wireBytes -= row.wireBytes;
   }

@@ -1,6 +1,6 @@
 package dev.keelson.store.mvcc;
 
-import dev.keelson.store.engine.Reading;
+import dev.keelson.store.engine.RowReader;
 import dev.keelson.store.engine.Rows;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyRange;
@@ -15,7 +15,7 @@ final class SupersededVersions implements AutoCloseable {
   private @Nullable Bytes key;
   private long supersededAt;
 
-  SupersededVersions(Reading reading, KeyRange range, long revision) {
+  SupersededVersions(RowReader reading, KeyRange range, long revision) {
     this.revision = revision;
     rows = range.isEmpty() ? null
         : reading.rows(RowKey.historyStart(range.from()), RowKey.historyEnd(range));

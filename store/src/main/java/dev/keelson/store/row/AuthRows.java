@@ -6,7 +6,7 @@ import dev.keelson.store.auth.User;
 import dev.keelson.store.command.AuthCommandCodec;
 import dev.keelson.store.command.FieldReader;
 import dev.keelson.store.command.FieldWriter;
-import dev.keelson.store.engine.Reading;
+import dev.keelson.store.engine.RowReader;
 import dev.keelson.store.engine.Rows;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,19 +17,19 @@ public final class AuthRows {
   private AuthRows() {}
 
   /** Reads the settings, and all users and roles. */
-  public static AuthState read(Reading reading) {
-    byte[] rest = reading.get(RowKey.auth());
-    if (rest == null) {
-      return AuthState.FRESH;
+  public static AuthState read(RowReader reading) {
+    byte[] settings = reading.get(RowKey.auth());
+    if (settings == null) {
+      return AuthState.INITIAL;
     }
-    var in = new FieldReader(rest, 0, rest.length);
+    var in = new FieldReader(settings, 0, settings.length);
     return new AuthState(in.octet() == 1, in.number(), in.bytes(),
         all(reading, RowKey.userStart(), RowKey.userEnd(), AuthRows::user, User::name),
         all(reading, RowKey.roleStart(), RowKey.roleEnd(), AuthRows::role, Role::name));
   }
 
   /** Encodes the global settings. */
-  public static byte[] rest(AuthState state) {
+  public static byte[] settingsRow(AuthState state) {
     return new FieldWriter().octet(state.enabled() ? 1 : 0).number(state.revision()).bytes(state.secret())
         .toByteArray();
   }
@@ -52,7 +52,7 @@ public final class AuthRows {
   }
 
   private static <T> SortedMap<String, T> all(
-      Reading reading, byte[] from, byte[] to, Function<FieldReader, T> decode, Function<T, String> name) {
+      RowReader reading, byte[] from, byte[] to, Function<FieldReader, T> decode, Function<T, String> name) {
     var all = new TreeMap<String, T>();
     try (Rows rows = reading.rows(from, to)) {
       for (; rows.valid(); rows.next()) {

@@ -44,7 +44,7 @@ public final class RowKey {
   private RowKey() {}
 
   public static byte[] current(Bytes key) {
-    return spaced('c', key.array());
+    return prefixed('c', key.array());
   }
 
   /** Returns the exclusive end of the current rows of {@code range}. */
@@ -53,7 +53,7 @@ public final class RowKey {
   }
 
   public static byte[] presence(Bytes key) {
-    return spaced('k', key.array());
+    return prefixed('k', key.array());
   }
 
   public static byte[] presenceEnd(KeyRange range) {
@@ -185,7 +185,7 @@ public final class RowKey {
   }
 
   public static byte[] user(String name) {
-    return spaced('u', Bytes.utf8(name).array());
+    return prefixed('u', Bytes.utf8(name).array());
   }
 
   static byte[] userStart() {
@@ -197,7 +197,7 @@ public final class RowKey {
   }
 
   public static byte[] role(String name) {
-    return spaced('o', Bytes.utf8(name).array());
+    return prefixed('o', Bytes.utf8(name).array());
   }
 
   static byte[] roleStart() {
@@ -222,7 +222,7 @@ public final class RowKey {
   }
 
   public static byte[] meta(String name) {
-    return spaced('m', Bytes.utf8(name).array());
+    return prefixed('m', Bytes.utf8(name).array());
   }
 
   static long longAt(byte[] row, int at) {
@@ -282,20 +282,20 @@ public final class RowKey {
     INT.set(row, at + Long.BYTES, sub);
   }
 
-  private static byte[] spaced(char space, byte[] rest) {
+  private static byte[] prefixed(char prefix, byte[] rest) {
     byte[] row = new byte[1 + rest.length];
-    row[0] = (byte) space;
+    row[0] = (byte) prefix;
     System.arraycopy(rest, 0, row, 1, rest.length);
     return row;
   }
 
-  private static byte[] end(char space, Optional<Bytes> to) {
-    return to.isPresent() ? spaced(space, to.get().array()) : new byte[] {(byte) (space + 1)};
+  private static byte[] end(char prefix, Optional<Bytes> to) {
+    return to.isPresent() ? prefixed(prefix, to.get().array()) : new byte[] {(byte) (prefix + 1)};
   }
 
-  private static byte[] numbered(char space, long number, int extraBytes) {
+  private static byte[] numbered(char prefix, long number, int extraBytes) {
     byte[] row = new byte[1 + Long.BYTES + extraBytes];
-    row[0] = (byte) space;
+    row[0] = (byte) prefix;
     LONG.set(row, 1, number);
     return row;
   }

@@ -10,7 +10,7 @@ import dev.keelson.store.command.LogPosition;
  * @param keyCount the number of existing keys
  */
 public record StateRow(long revision, long compactedTo, long keyCount, LogPosition applied) {
-  public static final StateRow FRESH = new StateRow(1, -1, 0, LogPosition.START);
+  public static final StateRow INITIAL = new StateRow(1, -1, 0, LogPosition.START);
 
   private static final int FIELDS = 5;
 

@@ -2,7 +2,7 @@ package dev.keelson.store.row;
 
 import dev.keelson.store.engine.Batch;
 import dev.keelson.store.engine.Engine;
-import dev.keelson.store.engine.Reading;
+import dev.keelson.store.engine.RowReader;
 import dev.keelson.store.engine.Rows;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyRange;
@@ -54,7 +54,7 @@ public final class Usage {
     batch.put(ADDED, Numbers.encode(added, state.revision(), state.compactedTo()));
   }
 
-  public static long removed(Reading reading) {
+  public static long removed(RowReader reading) {
     byte[] row = reading.get(REMOVED);
     return row == null ? 0 : Numbers.decode(row, 1)[0];
   }
@@ -64,7 +64,7 @@ public final class Usage {
   }
 
   /** Reads all keys, history and leases. */
-  public static long measure(Reading reading) {
+  public static long measure(RowReader reading) {
     long bytes = 0;
     try (Rows rows = reading.rows(RowKey.current(Bytes.EMPTY), RowKey.currentEnd(KeyRange.ALL))) {
       for (; rows.valid(); rows.next()) {

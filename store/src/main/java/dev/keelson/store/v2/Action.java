@@ -11,13 +11,13 @@ public enum Action {
   COMPARE_AND_DELETE("compareAndDelete"),
   EXPIRE("expire");
 
-  private final String word;
+  private final String jsonName;
 
-  Action(String word) {
-    this.word = word;
+  Action(String jsonName) {
+    this.jsonName = jsonName;
   }
 
-  public String word() {
-    return word;
+  public String jsonName() {
+    return jsonName;
   }
 }

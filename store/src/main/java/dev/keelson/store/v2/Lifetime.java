@@ -13,7 +13,8 @@ public record Lifetime(long expirationNanos, long ttlSeconds) {
 
   /** Returns the lifetime as seen at {@code nowNanos}. */
   public static Lifetime at(long nowNanos, long expirationNanos) {
-    return expirationNanos == 0 ? PERMANENT : new Lifetime(expirationNanos, secondsUp(left(nowNanos, expirationNanos)));
+    return expirationNanos == 0 ? PERMANENT
+        : new Lifetime(expirationNanos, ceilSeconds(remainingNanos(nowNanos, expirationNanos)));
   }
 
   public boolean isPermanent() {
@@ -21,12 +22,12 @@ public record Lifetime(long expirationNanos, long ttlSeconds) {
   }
 
   /** Rounds up. For negative values that is towards zero, as Go divides. */
-  private static long secondsUp(long nanos) {
+  private static long ceilSeconds(long nanos) {
     return nanos / NANOS_PER_SECOND + (nanos % NANOS_PER_SECOND > 0 ? 1 : 0);
   }
 
   /** Subtracts with saturation, like Go's {@code Time.Sub}. */
-  private static long left(long nowNanos, long expirationNanos) {
+  private static long remainingNanos(long nowNanos, long expirationNanos) {
     long difference = expirationNanos - nowNanos;
     boolean overflow = ((expirationNanos ^ nowNanos) & (expirationNanos ^ difference)) < 0;
     return overflow ? (expirationNanos < 0 ? Long.MIN_VALUE : Long.MAX_VALUE) : difference;

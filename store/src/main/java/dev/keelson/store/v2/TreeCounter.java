@@ -19,14 +19,14 @@ public enum TreeCounter {
   EXPIRE_COUNT("expireCount"),
   WATCHERS("watchers");
 
-  private final String field;
+  private final String jsonName;
 
-  TreeCounter(String field) {
-    this.field = field;
+  TreeCounter(String jsonName) {
+    this.jsonName = jsonName;
   }
 
   /** Returns the name in JSON. */
-  public String field() {
-    return field;
+  public String jsonName() {
+    return jsonName;
   }
 }

@@ -5,9 +5,9 @@ public sealed interface TreePart {
   /** Returns the node without its children, which follow as separate parts. */
   TreeNode node();
 
-  record Opens(TreeNode node) implements TreePart {}
+  record DirectoryStart(TreeNode node) implements TreePart {}
 
-  record Closes(TreeNode node) implements TreePart {}
+  record DirectoryEnd(TreeNode node) implements TreePart {}
 
   /** A file, or a directory whose children were not asked for. */
   record Leaf(TreeNode node) implements TreePart {}

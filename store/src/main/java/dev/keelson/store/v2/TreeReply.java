@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 public sealed interface TreeReply {
   long index();
 
-  record Happened(long index, TreeEvent event) implements TreeReply {}
+  record Succeeded(long index, TreeEvent event) implements TreeReply {}
 
   /** The content of a directory that is too large for a response. The caller must close the cursor. */
   record Listed(long index, TreeCursor cursor) implements TreeReply {}

@@ -14,13 +14,13 @@ final class ChangeQueue {
   private List<Change> waiting = new ArrayList<>();
   private long waitingBytes;
   private long waitingEvents;
-  private boolean watched = true;
+  private boolean hasWatchers = true;
 
   /** Returns whether the loop must be woken: the queue was empty, and there are watchers. */
   synchronized boolean offer(Change change) {
     boolean first = waiting.isEmpty();
     waiting.add(change);
-    if (!watched) {
+    if (!hasWatchers) {
       collapse();
       return false;
     }
@@ -38,8 +38,8 @@ final class ChangeQueue {
    * Without watchers, only the latest revisions are kept, and the loop takes them with its next task. After a change to
    * true, the caller must {@link #take} what waits.
    */
-  synchronized void watched(boolean any) {
-    watched = any;
+  synchronized void setHasWatchers(boolean any) {
+    hasWatchers = any;
   }
 
   /** Removes and returns all queued changes, in order. */

@@ -26,7 +26,7 @@ final class CommitDispatcher {
     this.catchUp = catchUp;
   }
 
-  void take() {
+  void dispatchQueued() {
     for (Change change : queue.take()) {
       switch (change) {
         case Change.Committed(var commit, _) when commit.spilled() -> jump(commit.revision());
@@ -46,18 +46,18 @@ final class CommitDispatcher {
     if (commit.revision() != position.revision + 1) {
       throw new AssertionError("commit " + commit.revision() + " came after " + position.revision);
     }
-    keep(committed);
+    addToRing(committed);
     position.revision = commit.revision();
     for (Event event : commit.events()) {
-      watcherRegistry.index.concerned(event.kv().key(), group -> collect(group, event));
+      watcherRegistry.index.forEachMatching(event.kv().key(), group -> collect(group, event));
     }
   }
 
   /** Without watchers the ring would only use memory: later watchers that start in the past read the history. */
-  private void keep(Change.Committed committed) {
+  private void addToRing(Change.Committed committed) {
     if (watcherRegistry.index.isEmpty()) {
       ring.restart(committed.commit().revision() + 1);
-      queue.watched(false);
+      queue.setHasWatchers(false);
     } else {
       ring.add(committed);
     }
@@ -71,26 +71,26 @@ final class CommitDispatcher {
 
   private void deliver() {
     for (WatcherGroup group : touched) {
-      group.deliver(position.revision, watcherRegistry.places);
+      group.deliver(position.revision, watcherRegistry.placement);
     }
     touched.clear();
-    arrived();
+    revisionAdvanced();
   }
 
   /** Continues at {@code revision} without the commits up to there, which can be read from the history. */
   private void jump(long revision) {
     deliver();
     if (revision > position.revision) {
-      watcherRegistry.places.missedByAll(watcherRegistry.index.groups(), position.revision + 1);
+      watcherRegistry.placement.missedByAll(watcherRegistry.index.groups(), position.revision + 1);
       ring.restart(revision + 1);
       position.revision = revision;
-      arrived();
+      revisionAdvanced();
     }
   }
 
-  private void arrived() {
+  private void revisionAdvanced() {
     catchUp.forgetSlices();
-    watcherRegistry.places.reached(position.revision);
+    watcherRegistry.placement.reached(position.revision);
   }
 
   private void compacted(long revision) {

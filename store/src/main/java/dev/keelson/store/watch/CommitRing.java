@@ -72,7 +72,7 @@ final class CommitRing {
   private static void select(Commit commit, EventSelection eventSelection, long compactedTo, BatchCutter cutter) {
     for (Event event : commit.events()) {
       if (eventSelection.accepts(event)) {
-        cutter.add(commit.revision(), eventSelection.form(event, commit.revision(), compactedTo));
+        cutter.add(commit.revision(), eventSelection.project(event, commit.revision(), compactedTo));
       }
     }
   }

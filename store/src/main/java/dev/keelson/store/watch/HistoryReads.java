@@ -25,19 +25,19 @@ final class HistoryReads {
 
   /** Gets the result of a read on the loop. The page is empty if the revision is compacted. */
   @FunctionalInterface
-  interface Reader {
-    void arrived(long from, List<Watcher> watchers, Optional<HistoryPage> page);
+  interface PageCallback {
+    void onPage(long from, List<Watcher> watchers, Optional<HistoryPage> page);
   }
 
-  private record Wanted(WatcherGroup group, long from) {}
+  private record PageKey(WatcherGroup group, long from) {}
 
   private final Loop loop;
   private final Consumer<Runnable> hub;
   private final HistorySource source;
   private final Executor executor;
   private final WatchCounters counters;
-  private final Map<Wanted, Set<Watcher>> wanted = new LinkedHashMap<>();
-  private final Queue<Wanted> queue = new ArrayDeque<>();
+  private final Map<PageKey, Set<Watcher>> pending = new LinkedHashMap<>();
+  private final Queue<PageKey> queue = new ArrayDeque<>();
   private int inFlight;
 
   /** {@code hub} runs a task on the loop, between turns. */
@@ -50,61 +50,61 @@ final class HistoryReads {
   }
 
   /** Requests the page at {@code from} for {@code watcher}, or joins a pending read of it. */
-  void request(Watcher watcher, long from, Reader reader) {
-    var key = new Wanted(watcher.group, from);
-    if (!wanted.containsKey(key)) {
-      wanted.put(key, new LinkedHashSet<>());
+  void request(Watcher watcher, long from, PageCallback callback) {
+    var key = new PageKey(watcher.group, from);
+    if (!pending.containsKey(key)) {
+      pending.put(key, new LinkedHashSet<>());
       queue.add(key);
     }
-    wanted.getOrDefault(key, Set.of()).add(watcher);
-    readNext(reader);
+    pending.getOrDefault(key, Set.of()).add(watcher);
+    readNext(callback);
   }
 
-  private void readNext(Reader reader) {
+  private void readNext(PageCallback callback) {
     while (inFlight < Limits.HISTORY_READS_IN_FLIGHT_MAX && !queue.isEmpty()) {
-      Wanted next = queue.remove();
+      PageKey next = queue.remove();
       inFlight++;
       counters.historyRead();
       try {
-        executor.execute(() -> read(next, reader));
+        executor.execute(() -> read(next, callback));
       } catch (RuntimeException full) {
-        retryLater(next, reader);
+        retryLater(next, callback);
         return;
       }
     }
   }
 
   /** Runs on a reader thread. */
-  private void read(Wanted next, Reader reader) {
+  private void read(PageKey next, PageCallback callback) {
     try {
-      EventSelection want = next.group.want;
-      var page = source.read(next.from, want::accepts, want.previous(), Limits.BATCH_BYTES);
-      hub.accept(() -> arrived(next, page, reader));
+      EventSelection selection = next.group.selection;
+      var page = source.read(next.from, selection::accepts, selection.previous(), Limits.BATCH_BYTES);
+      hub.accept(() -> onPage(next, page, callback));
     } catch (RuntimeException transientFailure) {
       LOG.warn("cannot read history from revision {}; trying again in {}", next.from, Limits.HISTORY_RETRY,
           transientFailure);
       hub.accept(() -> {
-        retryLater(next, reader);
-        readNext(reader);
+        retryLater(next, callback);
+        readNext(callback);
       });
     }
   }
 
-  private void arrived(Wanted key, Optional<HistoryPage> page, Reader reader) {
+  private void onPage(PageKey key, Optional<HistoryPage> page, PageCallback callback) {
     loop.assertOwned();
     inFlight--;
-    Set<Watcher> watchers = wanted.remove(key);
+    Set<Watcher> watchers = pending.remove(key);
     if (watchers != null) {
-      reader.arrived(key.from, List.copyOf(watchers), page);
+      callback.onPage(key.from, List.copyOf(watchers), page);
     }
-    readNext(reader);
+    readNext(callback);
   }
 
-  private void retryLater(Wanted key, Reader reader) {
+  private void retryLater(PageKey key, PageCallback callback) {
     inFlight--;
     loop.after(Limits.HISTORY_RETRY, () -> {
       queue.add(key);
-      readNext(reader);
+      readNext(callback);
     });
   }
 }

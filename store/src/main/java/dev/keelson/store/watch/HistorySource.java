@@ -11,5 +11,5 @@ import java.util.function.BiPredicate;
 public interface HistorySource {
   /** Calls {@link dev.keelson.store.View#history} on the newest view. */
   Optional<HistoryPage> read(
-      long fromRevision, BiPredicate<Event.Kind, Bytes> wanted, boolean previous, int bytesMax);
+      long fromRevision, BiPredicate<Event.Kind, Bytes> filter, boolean withPrevKv, int bytesMax);
 }

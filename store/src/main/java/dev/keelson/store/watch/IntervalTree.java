@@ -43,12 +43,12 @@ final class IntervalTree<V> {
       this.endMax = range.to();
     }
 
-    Node<V> measured() {
-      endMax = later(later(range.to(), left), right);
+    Node<V> updateEndMax() {
+      endMax = maxEnd(maxEnd(range.to(), left), right);
       return this;
     }
 
-    private static <V> Optional<Bytes> later(Optional<Bytes> end, @Nullable Node<V> child) {
+    private static <V> Optional<Bytes> maxEnd(Optional<Bytes> end, @Nullable Node<V> child) {
       return child == null || BY_END.compare(end, child.endMax) >= 0 ? end : child.endMax;
     }
   }
@@ -103,11 +103,11 @@ final class IntervalTree<V> {
     if (order > 0 || (order == 0 && sameAbove)) {
       Halves<V> halves = split(node.left, range, sameAbove);
       node.left = halves.above;
-      return new Halves<>(halves.below, node.measured());
+      return new Halves<>(halves.below, node.updateEndMax());
     }
     Halves<V> halves = split(node.right, range, sameAbove);
     node.right = halves.below;
-    return new Halves<>(node.measured(), halves.above);
+    return new Halves<>(node.updateEndMax(), halves.above);
   }
 
   private static <V> @Nullable Node<V> join(@Nullable Node<V> below, @Nullable Node<V> above) {
@@ -119,9 +119,9 @@ final class IntervalTree<V> {
     }
     if (below.priority >= above.priority) {
       below.right = join(below.right, above);
-      return below.measured();
+      return below.updateEndMax();
     }
     above.left = join(below, above.left);
-    return above.measured();
+    return above.updateEndMax();
   }
 }

@@ -26,14 +26,14 @@ final class ProgressNotifier {
 
   /** Responds to a progress request, but only if all watchers of the stream are current. */
   void requested(ClientStream stream) {
-    boolean all = stream.watchers.values().stream().allMatch(watcher -> watcher.has(position.revision));
+    boolean all = stream.watchers.values().stream().allMatch(watcher -> watcher.isCurrentAt(position.revision));
     if (all && !stream.watchers.isEmpty()) {
       stream.sink.progress(-1, position.revision);
     }
   }
 
   /** Makes sure that {@code tick} is called regularly if the stream has a watcher with progress notifications. */
-  void watch(ClientStream stream, Runnable tick) {
+  void ensureTimer(ClientStream stream, Runnable tick) {
     if (!stream.reportsProgress() && stream.watchers.values().stream().anyMatch(watcher -> watcher.progress)) {
       stream.progressTimer(loop.after(jittered(), tick));
     }
@@ -44,11 +44,11 @@ final class ProgressNotifier {
     if (!stream.full()) {
       stream.watchers.values().forEach(this::sendProgress);
     }
-    watch(stream, again);
+    ensureTimer(stream, again);
   }
 
   private void sendProgress(Watcher watcher) {
-    if (watcher.progress && watcher.wasQuiet() && watcher.has(position.revision)) {
+    if (watcher.progress && watcher.wasQuiet() && watcher.isCurrentAt(position.revision)) {
       watcher.stream.sink.progress(watcher.id, position.revision);
     }
   }

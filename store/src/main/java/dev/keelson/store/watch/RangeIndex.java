@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the groups of watchers whose range contains a key. Only the hub's loop calls it. */
 final class RangeIndex {
-  private final Map<EventSelection, WatcherGroup> byWant = new LinkedHashMap<>();
+  private final Map<EventSelection, WatcherGroup> bySelection = new LinkedHashMap<>();
   private final Map<Bytes, List<WatcherGroup>> byKey = new HashMap<>();
   private final Map<KeyRange, List<WatcherGroup>> byRange = new HashMap<>();
   private final IntervalTree<List<WatcherGroup>> ranges;
@@ -23,9 +23,9 @@ final class RangeIndex {
     this.ranges = new IntervalTree<>(random);
   }
 
-  /** Adds a watcher to the group for {@code want}, creating the group if needed. */
-  WatcherGroup join(EventSelection want) {
-    WatcherGroup group = byWant.computeIfAbsent(want, this::add);
+  /** Adds a watcher to the group for {@code selection}, creating the group if needed. */
+  WatcherGroup join(EventSelection selection) {
+    WatcherGroup group = bySelection.computeIfAbsent(selection, this::add);
     group.watchers++;
     return group;
   }
@@ -34,27 +34,27 @@ final class RangeIndex {
   void leave(WatcherGroup group) {
     group.watchers--;
     if (group.watchers == 0) {
-      byWant.remove(group.want);
+      bySelection.remove(group.selection);
       remove(group);
     }
   }
 
   boolean isEmpty() {
-    return byWant.isEmpty();
+    return bySelection.isEmpty();
   }
 
   List<WatcherGroup> groups() {
-    return List.copyOf(byWant.values());
+    return List.copyOf(bySelection.values());
   }
 
-  void concerned(Bytes key, Consumer<WatcherGroup> concerned) {
-    byKey.getOrDefault(key, List.of()).forEach(concerned);
-    ranges.containing(key, groups -> groups.forEach(concerned));
+  void forEachMatching(Bytes key, Consumer<WatcherGroup> action) {
+    byKey.getOrDefault(key, List.of()).forEach(action);
+    ranges.containing(key, groups -> groups.forEach(action));
   }
 
-  private WatcherGroup add(EventSelection want) {
-    var group = new WatcherGroup(want);
-    KeyRange range = want.range();
+  private WatcherGroup add(EventSelection selection) {
+    var group = new WatcherGroup(selection);
+    KeyRange range = selection.range();
     if (range.isSingle()) {
       byKey.computeIfAbsent(range.from(), _ -> new ArrayList<>(1)).add(group);
     } else {
@@ -70,7 +70,7 @@ final class RangeIndex {
   }
 
   private void remove(WatcherGroup group) {
-    KeyRange range = group.want.range();
+    KeyRange range = group.selection.range();
     if (range.isSingle()) {
       byKey.computeIfPresent(range.from(), (_, groups) -> without(groups, group));
     } else if (byRange.computeIfPresent(range, (_, groups) -> without(groups, group)) == null) {

@@ -65,14 +65,14 @@ public final class WatchHub implements CommitListener, AutoCloseable {
   /** Adds a watcher. {@code watchId} is unique within the sink; the caller chose it. */
   public void watch(WatchSink sink, long watchId, WatchRequest request) {
     post(() -> {
-      queue.watched(true); // first: a watcher that starts now must not begin with a gap, which may be compacted
-      commitDispatcher.take();
+      queue.setHasWatchers(true); // first: a watcher that starts now must not begin with a gap, which may be compacted
+      commitDispatcher.dispatchQueued();
       Watcher watcher = watcherRegistry.add(sink, watchId, request);
       sink.created(watchId, position.revision);
       place(watcher, request.startRevision());
       watchProgress(watcher.stream);
-      queue.watched(true);
-      commitDispatcher.take();
+      queue.setHasWatchers(true);
+      commitDispatcher.dispatchQueued();
     });
   }
 
@@ -93,7 +93,7 @@ public final class WatchHub implements CommitListener, AutoCloseable {
   public void drained(WatchSink sink) {
     post(() -> watcherRegistry.stream(sink).ifPresent(stream -> {
       stream.drained();
-      watcherRegistry.places.resume(stream);
+      watcherRegistry.placement.resume(stream);
     }));
   }
 
@@ -106,7 +106,7 @@ public final class WatchHub implements CommitListener, AutoCloseable {
    * Runs {@code step} on the hub's loop after all earlier calls, so that its response cannot overtake the hub's. It
    * receives the hub's revision.
    */
-  public void inOrder(LongConsumer step) {
+  public void runInOrder(LongConsumer step) {
     post(() -> step.accept(position.revision));
   }
 
@@ -130,16 +130,16 @@ public final class WatchHub implements CommitListener, AutoCloseable {
 
   private void place(Watcher watcher, long startRevision) {
     if (startRevision == 0) {
-      watcherRegistry.places.put(watcher, new WatcherState.Current());
+      watcherRegistry.placement.put(watcher, new WatcherState.Current());
     } else if (startRevision < position.compactedTo) {
-      watcherRegistry.compacted(watcher, position.compactedTo);
+      watcherRegistry.cancelAsCompacted(watcher, position.compactedTo);
     } else {
-      watcherRegistry.places.put(watcher, WatcherState.of(startRevision, position.revision));
+      watcherRegistry.placement.put(watcher, WatcherState.of(startRevision, position.revision));
     }
   }
 
   private void watchProgress(ClientStream stream) {
-    progress.watch(stream, () -> tick(stream));
+    progress.ensureTimer(stream, () -> tick(stream));
   }
 
   private void tick(ClientStream stream) {
@@ -156,7 +156,7 @@ public final class WatchHub implements CommitListener, AutoCloseable {
   private void post(Runnable task) {
     loop.post(() -> {
       loop.assertOwned();
-      commitDispatcher.take();
+      commitDispatcher.dispatchQueued();
       task.run();
       continueCatchUp();
     });

@@ -36,7 +36,7 @@ final class Watcher {
   }
 
   /** Whether it has everything up to {@code revision}, the hub's. */
-  boolean has(long revision) {
+  boolean isCurrentAt(long revision) {
     return state instanceof WatcherState.Current && revision >= startRevision;
   }
 

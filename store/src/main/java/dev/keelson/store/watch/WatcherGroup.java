@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** Watchers that want the same events, which are selected and encoded once. Only the hub's loop calls it. */
 final class WatcherGroup {
-  final EventSelection want;
+  final EventSelection selection;
 
   final Set<Watcher> current = new LinkedHashSet<>();
 
@@ -18,17 +18,17 @@ final class WatcherGroup {
 
   private final BatchCutter pending = new BatchCutter();
 
-  WatcherGroup(EventSelection want) {
-    this.want = want;
+  WatcherGroup(EventSelection selection) {
+    this.selection = selection;
   }
 
   /** Collects an event for the next {@link #deliver}. Returns whether it is the first one collected. */
   boolean collect(Event event, long revision, long compactedTo) {
-    if (current.isEmpty() || !want.accepts(event.kind())) {
+    if (current.isEmpty() || !selection.accepts(event.kind())) {
       return false;
     }
     boolean first = pending.isEmpty();
-    pending.add(revision, want.form(event, revision, compactedTo));
+    pending.add(revision, selection.project(event, revision, compactedTo));
     return first;
   }
 

@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 /** All streams and their watchers. Only the hub's loop calls it. */
 final class WatcherRegistry {
   final RangeIndex index;
-  final WatcherPlacement places;
+  final WatcherPlacement placement;
   private final WatchCounters counters;
   private final Map<WatchSink, ClientStream> streams = new LinkedHashMap<>();
 
-  WatcherRegistry(RangeIndex index, WatcherPlacement places, WatchCounters counters) {
+  WatcherRegistry(RangeIndex index, WatcherPlacement placement, WatchCounters counters) {
     this.index = index;
-    this.places = places;
+    this.placement = placement;
     this.counters = counters;
   }
 
@@ -41,13 +41,13 @@ final class WatcherRegistry {
   }
 
   void end(Watcher watcher) {
-    places.move(watcher, new WatcherState.Transition.Gone());
+    placement.move(watcher, new WatcherState.Transition.Gone());
     watcher.stream.watchers.remove(watcher.id);
     index.leave(watcher.group);
     counters.watchers(-1);
   }
 
-  void compacted(Watcher watcher, long compactedTo) {
+  void cancelAsCompacted(Watcher watcher, long compactedTo) {
     end(watcher);
     watcher.stream.sink.compacted(watcher.id, compactedTo);
   }
@@ -63,7 +63,7 @@ final class WatcherRegistry {
 
   /** Lets the late watchers of all streams continue, unless their stream is full. */
   void resume() {
-    streams.values().forEach(places::resume);
+    streams.values().forEach(placement::resume);
   }
 
   /** Describes at most {@code max} watchers, those that catch up first. */
@@ -73,7 +73,7 @@ final class WatcherRegistry {
     var others = streams.values().stream().flatMap(stream -> stream.watchers.values().stream())
         .filter(watcher -> !(watcher.state() instanceof WatcherState.CatchingUp));
     return Stream.concat(lagging, others).limit(max).map(watcher -> new WatcherList.Entry(
-        watcher.group.want.range(), watcher.startRevision,
+        watcher.group.selection.range(), watcher.startRevision,
         watcher.state() instanceof WatcherState.CatchingUp(var from) ? from - 1 : revision,
         watcher.stream.sink.client())).toList();
   }

@@ -86,7 +86,7 @@ class KeyFilterTest {
     existing.forEach(key -> assertFalse(filter.excludes(key), key::toString));
     Bytes key = nextKey();
     if (!filter.excludes(key)) {
-      filter.missed();
+      filter.countMiss();
     }
     filter.add(key);
     write(key);

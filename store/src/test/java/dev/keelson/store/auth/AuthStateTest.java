@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AuthStateTest {
-  private AuthState state = AuthState.FRESH;
+  private AuthState state = AuthState.INITIAL;
 
   @Test
   void ranges_that_touch_are_one() {
@@ -87,10 +87,10 @@ class AuthStateTest {
   }
 
   private void done(AuthCommand command) {
-    state = assertInstanceOf(Change.To.class, state.apply(command)).next();
+    state = assertInstanceOf(AuthResult.To.class, state.apply(command)).next();
   }
 
   private void refused(AuthRefusal reason, AuthCommand command) {
-    assertEquals(new Change.Refused(reason), state.apply(command));
+    assertEquals(new AuthResult.Refused(reason), state.apply(command));
   }
 }

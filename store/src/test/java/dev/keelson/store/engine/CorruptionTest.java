@@ -21,6 +21,6 @@ final class CorruptionTest {
       """)
   void only_corrupt_and_missing_files_are_damage(boolean isDamage, Status.Code code, String message) {
     var failure = new RocksDBException(message, new Status(code, Status.SubCode.None, message));
-    assertEquals(isDamage, DamagedData.explains(new IOException(Corruption.classify(failure))));
+    assertEquals(isDamage, DamagedData.isCauseOf(new IOException(Corruption.classify(failure))));
   }
 }

@@ -28,7 +28,7 @@ class EngineTest {
   void a_batch_shows_all_at_once_and_a_reading_keeps_its_moment() throws IOException {
     Engine engine = open();
     write(engine, "a", "b");
-    Reading before = engine.snapshot();
+    RowReader before = engine.snapshot();
     write(engine, "c");
     assertEquals(List.of("a", "b"), keys(before, "a", "z"));
     assertEquals(List.of("a", "b", "c"), keys(engine.newest(), "a", "z"));
@@ -42,11 +42,11 @@ class EngineTest {
     Engine engine = open();
     write(engine, "a", "b");
     engine.flush();
-    try (Reading reading = engine.snapshot()) {
+    try (RowReader reading = engine.snapshot()) {
       assertEquals(List.of("a", "b"), keys(reading.uncached(), "a", "z"));
-      assertThrows(NotInMemory.class, () -> reading.getHeld(bytes("a")));
+      assertThrows(NotInMemory.class, () -> reading.getFromMemory(bytes("a")));
       assertEquals(List.of("a", "b"), keys(reading, "a", "z"));
-      assertArrayEquals(bytes("a"), reading.getHeld(bytes("a")));
+      assertArrayEquals(bytes("a"), reading.getFromMemory(bytes("a")));
     }
     engine.release();
   }
@@ -116,17 +116,17 @@ class EngineTest {
   void the_last_reader_closes_what_its_owner_has_left() throws IOException {
     Engine engine = open();
     write(engine, "a");
-    Reading late = engine.snapshot();
+    RowReader late = engine.snapshot();
     var closed = new AtomicInteger();
     engine.retire(closed::incrementAndGet);
     assertArrayEquals(bytes("a"), late.get(bytes("a")));
-    assertTrue(late.hold());
+    assertTrue(late.retain());
     late.close();
     assertEquals(0, closed.get());
     late.close();
     assertEquals(1, closed.get());
-    assertFalse(late.hold());
-    assertFalse(engine.hold());
+    assertFalse(late.retain());
+    assertFalse(engine.retain());
     assertThrows(IllegalStateException.class, engine::snapshot);
   }
 
@@ -138,9 +138,9 @@ class EngineTest {
     write(engine, "b");
     Path copy = directory.resolve("copy");
     engine.checkpoint(copy);
-    assertArrayEquals(bytes("a"), Engine.rowOf(copy, bytes("a")));
-    assertArrayEquals(bytes("b"), Engine.rowOf(copy, bytes("b")));
-    assertNull(Engine.rowOf(copy, bytes("c")));
+    assertArrayEquals(bytes("a"), Engine.readRow(copy, bytes("a")));
+    assertArrayEquals(bytes("b"), Engine.readRow(copy, bytes("b")));
+    assertNull(Engine.readRow(copy, bytes("c")));
     assertTrue(engine.sizeBytes() > 0);
     engine.release();
   }
@@ -158,7 +158,7 @@ class EngineTest {
     }
   }
 
-  private static List<String> keys(Reading reading, String from, String to) {
+  private static List<String> keys(RowReader reading, String from, String to) {
     var keys = new ArrayList<String>();
     try (Rows rows = reading.rows(bytes(from), bytes(to))) {
       for (; rows.valid(); rows.next()) {
@@ -169,7 +169,7 @@ class EngineTest {
     return keys;
   }
 
-  private static Map<String, String> content(Reading reading) {
+  private static Map<String, String> content(RowReader reading) {
     var content = new TreeMap<String, String>();
     try (Rows rows = reading.rows(bytes("a"), bytes("z"))) {
       for (; rows.valid(); rows.next()) {

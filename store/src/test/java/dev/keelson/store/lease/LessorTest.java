@@ -25,8 +25,8 @@ class LessorTest {
   void a_lease_is_named_when_its_time_is_over_and_not_before() {
     lead();
     lessor.granted(1, 10, NOW);
-    assertEquals(List.of(), lessor.expired(NOW + 10 * SECOND - 1, 100));
-    assertEquals(List.of(1L), lessor.expired(NOW + 10 * SECOND, 100));
+    assertEquals(List.of(), lessor.takeExpired(NOW + 10 * SECOND - 1, 100));
+    assertEquals(List.of(1L), lessor.takeExpired(NOW + 10 * SECOND, 100));
   }
 
   @Test
@@ -34,11 +34,11 @@ class LessorTest {
     lead();
     lessor.granted(1, 10, NOW);
     long end = NOW + 10 * SECOND;
-    assertEquals(List.of(1L), lessor.expired(end, 100));
-    assertEquals(List.of(), lessor.expired(end + 3 * SECOND - 1, 100));
-    assertEquals(List.of(1L), lessor.expired(end + 3 * SECOND, 100));
+    assertEquals(List.of(1L), lessor.takeExpired(end, 100));
+    assertEquals(List.of(), lessor.takeExpired(end + 3 * SECOND - 1, 100));
+    assertEquals(List.of(1L), lessor.takeExpired(end + 3 * SECOND, 100));
     lessor.revoked(1);
-    assertEquals(List.of(), lessor.expired(end + 60 * SECOND, 100));
+    assertEquals(List.of(), lessor.takeExpired(end + 60 * SECOND, 100));
   }
 
   @Test
@@ -47,8 +47,8 @@ class LessorTest {
     lessor.granted(1, 30, NOW);
     lessor.granted(2, 10, NOW);
     lessor.granted(-3, 20, NOW);
-    assertEquals(List.of(2L, -3L), lessor.expired(NOW + 60 * SECOND, 2));
-    assertEquals(List.of(1L), lessor.expired(NOW + 60 * SECOND, 2));
+    assertEquals(List.of(2L, -3L), lessor.takeExpired(NOW + 60 * SECOND, 2));
+    assertEquals(List.of(1L), lessor.takeExpired(NOW + 60 * SECOND, 2));
   }
 
   @Test
@@ -57,7 +57,7 @@ class LessorTest {
     lessor.granted(1, 10, NOW);
     assertEquals(OptionalLong.of(10), lessor.renew(1, NOW + 9 * SECOND));
     assertEquals(OptionalLong.of(10 * SECOND), lessor.remainingNanos(1, NOW + 9 * SECOND));
-    assertEquals(List.of(), lessor.expired(NOW + 18 * SECOND, 100));
+    assertEquals(List.of(), lessor.takeExpired(NOW + 18 * SECOND, 100));
   }
 
   @Test
@@ -78,8 +78,8 @@ class LessorTest {
     lead();
     lessor.granted(1, 10, NOW);
     lessor.demote();
-    assertEquals(List.of(), lessor.expired(NOW + 60 * SECOND, 100));
-    assertEquals(OptionalLong.empty(), lessor.nextEndNanos());
+    assertEquals(List.of(), lessor.takeExpired(NOW + 60 * SECOND, 100));
+    assertEquals(OptionalLong.empty(), lessor.nextExpiryNanos());
   }
 
   @Test
@@ -93,9 +93,9 @@ class LessorTest {
   @Test
   void a_new_leader_spreads_the_ends_of_many_leases() {
     lessor.promote(LongStream.range(0, 3_000).mapToObj(id -> new Lease(id + 1, 10, 0)).toList(), NOW, 0);
-    assertEquals(1_000, lessor.expired(NOW + 10 * SECOND, 10_000).size());
-    assertEquals(1_000, lessor.expired(NOW + 11 * SECOND, 10_000).size());
-    assertEquals(1_000, lessor.expired(NOW + 12 * SECOND, 10_000).size());
+    assertEquals(1_000, lessor.takeExpired(NOW + 10 * SECOND, 10_000).size());
+    assertEquals(1_000, lessor.takeExpired(NOW + 11 * SECOND, 10_000).size());
+    assertEquals(1_000, lessor.takeExpired(NOW + 12 * SECOND, 10_000).size());
   }
 
   @Test
@@ -158,7 +158,7 @@ class LessorTest {
           lessor.revoked(id);
         }
         default -> {
-          var named = lessor.expired(now, 1_000);
+          var named = lessor.takeExpired(now, 1_000);
           var over = over(ends, now);
           assertEquals(over, named.stream().sorted().toList());
           named.forEach(ends::remove);

@@ -63,7 +63,7 @@ public final class SimulatedLoop implements Loop {
   /** Moves the clock and runs the timers that are due then; what they post waits. */
   public void advance(Duration by) {
     nowNanos += by.toNanos();
-    timerQueue.due(nowNanos, this::run);
+    timerQueue.runDue(nowNanos, this::run);
   }
 
   private void run(Runnable task) {

@@ -253,7 +253,7 @@ class WatchHubSimulationTest {
       for (Commit commit : store.commits) {
         for (Event event : commit.events()) {
           if (commit.revision() >= from && want.accepts(event)) {
-            due.add(want.form(event, commit.revision(), -1));
+            due.add(want.project(event, commit.revision(), -1));
           }
         }
       }

@@ -25,13 +25,13 @@ import java.util.function.Predicate;
  * reconciles it, so only the {@code await...} methods wait for a driver. Thread-safe.
  */
 public final class CsiVolumes implements AutoCloseable {
-  private final Services services;
+  private final MountContext services;
   private final Statistics statistics;
 
   /** Guards the fields below, and the workers. Never held during a call or a request. */
   private final Object lock = new Object();
   private final Map<VolumeId, VolumeWorker> workers = new HashMap<>();
-  private final Map<String, List<Use>> usesByPod = new HashMap<>();
+  private final Map<String, List<VolumeUse>> usesByPod = new HashMap<>();
 
   /** Uids of pods that are not going to start. */
   private final Set<String> abandoned = new HashSet<>();
@@ -43,15 +43,16 @@ public final class CsiVolumes implements AutoCloseable {
   public CsiVolumes(Path pods, PluginDirectories plugins, ApiClient client, ReferencedObjects objects, String node,
       VolumeHost host, InstantSource clock) throws IOException {
     var layout = new Layout(pods, plugins);
-    var drivers = new CsiDrivers(client, node, clock, this::driverArrived);
-    this.services = new Services(drivers, new Cluster(client, objects, node), new Records(layout, node), host, clock);
+    var drivers = new CsiDrivers(client, node, clock, this::driverRegistered);
+    this.services = new MountContext(drivers, new ApiLookup(client, objects, node), new MountRecords(layout, node),
+        host, clock);
     this.statistics = new Statistics(services);
     var found = new Recovery(layout);
     found.attached.forEach(volume -> drivers.inUse().restore(volume.uniqueName()));
-    found.stagings.forEach(staging -> worker(staging.volume()).mounter.found(staging));
+    found.stagings.forEach(staging -> worker(staging.volume()).mounter.restore(staging));
     for (var publication : found.publications) {
       add(publication);
-      worker(publication.volume()).mounter.found(publication);
+      worker(publication.volume()).mounter.restore(publication);
     }
   }
 
@@ -60,20 +61,20 @@ public final class CsiVolumes implements AutoCloseable {
   }
 
   private VolumeWorker worker(VolumeId id) {
-    return workers.computeIfAbsent(id, _ -> new VolumeWorker(services, id, lock, this::unpublished, () -> {
+    return workers.computeIfAbsent(id, _ -> new VolumeWorker(services, id, lock, this::onUnpublished, () -> {
       workers.remove(id);
       drivers().inUse().remove(id.uniqueName());
     }));
   }
 
-  private Use add(Publication publication) {
-    var use = new Use(publication);
+  private VolumeUse add(Publication publication) {
+    var use = new VolumeUse(publication);
     usesByPod.computeIfAbsent(publication.podUid(), _ -> new ArrayList<>()).add(use);
     worker(publication.volume()).uses.add(use);
     return use;
   }
 
-  private void unpublished(Use use) {
+  private void onUnpublished(VolumeUse use) {
     var podUid = use.publication.podUid();
     var others = uses(podUid);
     others.remove(use);
@@ -83,11 +84,11 @@ public final class CsiVolumes implements AutoCloseable {
     }
   }
 
-  private List<Use> uses(String podUid) {
+  private List<VolumeUse> uses(String podUid) {
     return usesByPod.getOrDefault(podUid, List.of());
   }
 
-  private void driverArrived(String driver) {
+  private void driverRegistered(String driver) {
     synchronized (lock) {
       workers.values().stream().filter(worker -> worker.id.driver().equals(driver))
           .filter(worker -> podsKnown || !worker.uses.isEmpty()).forEach(VolumeWorker::retryNow);
@@ -124,9 +125,9 @@ public final class CsiVolumes implements AutoCloseable {
         use.released = false;
         use.starting = starting;
         use.mounted = false;
-        use.schedule.now();
+        use.schedule.resetAndTrigger();
       }
-      use.schedule.soon();
+      use.schedule.trigger();
       worker(publication.volume()).wake();
     }
     return target;
@@ -146,7 +147,7 @@ public final class CsiVolumes implements AutoCloseable {
     return find(podUid, name, use -> use.mounted).isPresent();
   }
 
-  private Optional<Publication> find(String podUid, String name, Predicate<Use> condition) {
+  private Optional<Publication> find(String podUid, String name, Predicate<VolumeUse> condition) {
     synchronized (lock) {
       return uses(podUid).stream().filter(use -> use.names.contains(name)).filter(condition)
           .map(use -> use.publication).findFirst();
@@ -176,8 +177,8 @@ public final class CsiVolumes implements AutoCloseable {
     }
   }
 
-  private String missing(String podUid, Collection<String> names, Predicate<Use> condition) {
-    return String.join(" ", uses(podUid).stream().filter(Use::isAwaited).filter(condition)
+  private String missing(String podUid, Collection<String> names, Predicate<VolumeUse> condition) {
+    return String.join(" ", uses(podUid).stream().filter(VolumeUse::isAwaited).filter(condition)
         .flatMap(use -> use.names.stream()).filter(names::contains).sorted().toList());
   }
 
@@ -213,7 +214,7 @@ public final class CsiVolumes implements AutoCloseable {
           use.released = true;
           use.mounted = false;
           use.unpublishFailure = Optional.empty();
-          use.schedule.now();
+          use.schedule.resetAndTrigger();
           worker(use.publication.volume()).wake();
         }
       }
@@ -221,7 +222,7 @@ public final class CsiVolumes implements AutoCloseable {
         return false;
       }
     }
-    services.records().deleteRemains(podUid);
+    services.records().deleteLeftovers(podUid);
     return true;
   }
 
@@ -251,7 +252,7 @@ public final class CsiVolumes implements AutoCloseable {
       mounted = usesByPod.values().stream().flatMap(List::stream).filter(use -> use.mounted)
           .flatMap(use -> use.wanted.stream()).toList();
     }
-    var results = statistics.of(mounted);
+    var results = statistics.collect(mounted);
     var byPod = new HashMap<String, Map<String, VolumeStats>>();
     for (var volume : mounted) {
       Optional.ofNullable(results.get(volume.publication())).ifPresent(stats ->

@@ -33,12 +33,12 @@ final class Expansion {
   /** With these codes the same request would fail again, so the resizer has to try another size. */
   private static final Set<Code> INFEASIBLE = Set.of(Code.INVALID_ARGUMENT, Code.OUT_OF_RANGE, Code.NOT_FOUND);
 
-  private final Services services;
+  private final MountContext services;
 
   /** The size for which this node has nothing more to do until the next pod starts. */
-  private Optional<Quantity> settled = Optional.empty();
+  private Optional<Quantity> handledSize = Optional.empty();
 
-  Expansion(Services services) {
+  Expansion(MountContext services) {
     this.services = services;
   }
 
@@ -47,10 +47,10 @@ final class Expansion {
     if (volume.claim().isEmpty()) {
       return false;
     }
-    if (starting || settled.isEmpty()) {
-      settled = Optional.of(volume.claim().get().status().capacity().getOrZero(STORAGE));
+    if (starting || handledSize.isEmpty()) {
+      handledSize = Optional.of(volume.claim().get().status().capacity().getOrZero(STORAGE));
     }
-    return volume.volume().volumeSpec().capacity().getOrZero(STORAGE).compareTo(settled.orElseThrow()) > 0;
+    return volume.volume().volumeSpec().capacity().getOrZero(STORAGE).compareTo(handledSize.orElseThrow()) > 0;
   }
 
   void run(Requests requests) throws CsiFailure, IOException, InterruptedException {
@@ -62,8 +62,8 @@ final class Expansion {
     // Each node that has mounted a shared volume expands it, also after the first has updated the claim.
     boolean shared = volume.accessModes().contains(PersistentVolumeAccessMode.READ_WRITE_MANY)
         && claim.annotation(NOT_REQUIRED).isEmpty();
-    if ((finished && !shared) || !requests.driver().has(RPC.Type.EXPAND_VOLUME)) {
-      settled = Optional.of(size);
+    if ((finished && !shared) || !requests.driver().hasCapability(RPC.Type.EXPAND_VOLUME)) {
+      handledSize = Optional.of(size);
       return;
     }
     var state = status.allocatedResourceStatuses().getOrZero(STORAGE);
@@ -73,7 +73,8 @@ final class Expansion {
       return;
     }
     if (volume.readOnly()) {
-      announce(volume, claim, EventType.WARNING, "FileSystemResizeFailed", "failed", "requested read-only file system");
+      recordEvents(volume, claim, EventType.WARNING, "FileSystemResizeFailed", "failed",
+          "requested read-only file system");
       return;
     }
     if (!finished && state.equals(PENDING)) {
@@ -86,9 +87,10 @@ final class Expansion {
         changes.editCapacity().put(STORAGE, size);
         update(claim, changes.setConditions(conditionsWithout(claim, CONDITIONS)));
       }
-      announce(volume, claim, EventType.NORMAL, "FileSystemResizeSuccessful", "succeeded", services.cluster().node());
+      recordEvents(volume, claim, EventType.NORMAL, "FileSystemResizeSuccessful", "succeeded", services.cluster()
+          .node());
     }
-    settled = Optional.of(size);
+    handledSize = Optional.of(size);
   }
 
   /** Returns false if the driver cannot expand a volume that is in use, which must not keep a pod from starting. */
@@ -137,7 +139,7 @@ final class Expansion {
         PersistentVolumeClaim.TYPE, ObjectKey.of(claim), Patch.merge(body.setStatus(status)).status());
   }
 
-  private void announce(
+  private void recordEvents(
       PodVolume volume, PersistentVolumeClaim claim, EventType type, String reason, String result, String detail) {
     var text = "MountVolume.NodeExpandVolume " + result + " for volume \"" + volume.volume().name() + "\" " + detail;
     services.host().record(volume.pod(), type, reason, text);

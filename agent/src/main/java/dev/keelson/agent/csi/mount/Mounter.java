@@ -26,7 +26,7 @@ import java.util.Set;
  * agent; what an earlier agent mounted may be gone, as after a reboot.
  */
 final class Mounter {
-  private final Services services;
+  private final MountContext services;
   private final VolumeId id;
   private final Expansion expansion;
   private final Set<Staging> possibleStagings = new HashSet<>();
@@ -62,17 +62,17 @@ final class Mounter {
 
   enum Result { NOT_ATTACHED, UNCHANGED, MOUNTED }
 
-  Mounter(Services services, VolumeId id) {
+  Mounter(MountContext services, VolumeId id) {
     this.services = services;
     this.id = id;
     this.expansion = new Expansion(services);
   }
 
-  void found(Staging staging) {
+  void restore(Staging staging) {
     possibleStagings.add(staging);
   }
 
-  void found(Publication publication) {
+  void restore(Publication publication) {
     possiblePublications.add(publication);
   }
 
@@ -96,7 +96,7 @@ final class Mounter {
     if (!publishes && !expands) {
       return Result.UNCHANGED;
     }
-    var attachment = publishes ? admit(volume, settings) : Optional.of(VolumeAttachment.ABSENT);
+    var attachment = publishes ? checkAttachment(volume, settings) : Optional.of(VolumeAttachment.ABSENT);
     if (attachment.isEmpty()) {
       return Result.NOT_ATTACHED;
     }
@@ -119,7 +119,7 @@ final class Mounter {
   }
 
   /** Returns the VolumeAttachment, an absent one if none is needed, or empty if the volume has to wait for it. */
-  private Optional<VolumeAttachment> admit(PodVolume volume, DriverSettings settings) throws CsiFailure {
+  private Optional<VolumeAttachment> checkAttachment(PodVolume volume, DriverSettings settings) throws CsiFailure {
     var publication = volume.publication();
     if (volume.accessModes().contains(PersistentVolumeAccessMode.READ_WRITE_ONCE_POD)
         && !possiblePublications.contains(publication)
@@ -216,8 +216,8 @@ final class Mounter {
     var volume = requests.volume();
     var ownership = Ownership.of(volume.pod());
     if (ownership.group().isPresent() && requests.settings().allowsFsGroup(volume)
-        && !requests.driver().has(RPC.Type.VOLUME_MOUNT_GROUP)) {
-      ownership.shareAsAsked(volume.pod(), services.layout().target(volume.publication()));
+        && !requests.driver().hasCapability(RPC.Type.VOLUME_MOUNT_GROUP)) {
+      ownership.applyByPolicy(volume.pod(), services.layout().target(volume.publication()));
     }
   }
 
@@ -239,7 +239,7 @@ final class Mounter {
     confirmedStagings.clear();
     for (var staging : List.copyOf(possibleStagings)) {
       try (var driver = services.drivers().connect(id.driver(), migrated)) {
-        if (driver.has(RPC.Type.STAGE_UNSTAGE_VOLUME)) {
+        if (driver.hasCapability(RPC.Type.STAGE_UNSTAGE_VOLUME)) {
           var _ = driver.call(NodeGrpc.getNodeUnstageVolumeMethod(), NodeUnstageVolumeRequest.newBuilder()
               .setVolumeId(id.handle()).setStagingTargetPath(services.layout().target(staging).toString()).build());
         }

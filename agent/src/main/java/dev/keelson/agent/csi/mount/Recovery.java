@@ -59,10 +59,10 @@ final class Recovery {
       if (!volume.driver().matches("\\w[-.\\w]*") || volume.handle().isEmpty()) {
         throw new IOException("it has no valid driverName and volumeHandle");
       }
-      if (!record.has(Records.ATTACHED)) {
+      if (!record.has(MountRecords.ATTACHED)) {
         return Optional.empty(); // written by a kubelet that shares the machine
       }
-      if (record.path(Records.ATTACHED).asBoolean()) {
+      if (record.path(MountRecords.ATTACHED).asBoolean()) {
         attached.add(volume);
       }
       return Optional.of(volume);

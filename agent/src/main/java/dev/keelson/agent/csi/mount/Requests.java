@@ -18,11 +18,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Builds the requests that set up a pod's volume, according to the driver's capabilities and its CSIDriver. */
-record Requests(Services services, PodVolume volume, DriverSettings settings, DriverClient driver) {
+record Requests(MountContext services, PodVolume volume, DriverSettings settings, DriverClient driver) {
   private static final String PREFIX = "csi.storage.k8s.io/";
 
   boolean isStaged() throws CsiFailure {
-    return !volume.ephemeral() && driver.has(RPC.Type.STAGE_UNSTAGE_VOLUME);
+    return !volume.ephemeral() && driver.hasCapability(RPC.Type.STAGE_UNSTAGE_VOLUME);
   }
 
   /** Returns "" if the volume is not staged, except for a block device, for which kubelet always sends the path. */
@@ -82,7 +82,7 @@ record Requests(Services services, PodVolume volume, DriverSettings settings, Dr
     var mount = VolumeCapability.MountVolume.newBuilder().setFsType(volume.fsType());
     mount.addAllMountFlags(volume.volume().volumeSpec().mountOptions());
     var group = Ownership.of(volume.pod()).group();
-    if (group.isPresent() && driver.has(RPC.Type.VOLUME_MOUNT_GROUP)) {
+    if (group.isPresent() && driver.hasCapability(RPC.Type.VOLUME_MOUNT_GROUP)) {
       mount.setVolumeMountGroup(Integer.toString(group.getAsInt()));
     }
     return capability.setMount(mount).build();
@@ -90,7 +90,7 @@ record Requests(Services services, PodVolume volume, DriverSettings settings, Dr
 
   /** As in kubelet, the first access mode of the volume decides. */
   private Mode mode() throws CsiFailure {
-    boolean precise = driver.has(RPC.Type.SINGLE_NODE_MULTI_WRITER);
+    boolean precise = driver.hasCapability(RPC.Type.SINGLE_NODE_MULTI_WRITER);
     return switch (volume.accessModes().stream().findFirst().orElse(PersistentVolumeAccessMode.UNSET)) {
       case READ_ONLY_MANY -> Mode.MULTI_NODE_READER_ONLY;
       case READ_WRITE_MANY -> Mode.MULTI_NODE_MULTI_WRITER;

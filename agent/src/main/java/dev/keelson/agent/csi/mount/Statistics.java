@@ -20,28 +20,28 @@ import org.slf4j.LoggerFactory;
 final class Statistics {
   private static final Logger LOG = LoggerFactory.getLogger(Statistics.class);
 
-  private final Services services;
+  private final MountContext services;
   private final StatisticsCache<Publication> cache;
 
-  Statistics(Services services) {
+  Statistics(MountContext services) {
     this.services = services;
     this.cache = new StatisticsCache<>(services.clock(), query -> Threads.start("volume statistics", query));
   }
 
   /** Returns the latest results for these volumes, and forgets all others. */
-  Map<Publication, VolumeStats> of(Collection<PodVolume> volumes) {
+  Map<Publication, VolumeStats> collect(Collection<PodVolume> volumes) {
     var queries = new HashMap<Publication, Supplier<Optional<VolumeStats>>>();
     volumes.forEach(volume -> queries.put(volume.publication(), () -> query(volume)));
-    return cache.of(queries);
+    return cache.collect(queries);
   }
 
   private Optional<VolumeStats> query(PodVolume volume) {
     var publication = volume.publication();
     try (var driver = services.drivers().connect(publication.volume().driver(), volume.migrated())) {
-      if (driver.has(RPC.Type.GET_VOLUME_STATS)) {
+      if (driver.hasCapability(RPC.Type.GET_VOLUME_STATS)) {
         var request = NodeGetVolumeStatsRequest.newBuilder().setVolumeId(publication.volume().handle())
             .setVolumePath(services.layout().targetForDriver(publication));
-        if (!volume.ephemeral() && driver.has(RPC.Type.STAGE_UNSTAGE_VOLUME)) {
+        if (!volume.ephemeral() && driver.hasCapability(RPC.Type.STAGE_UNSTAGE_VOLUME)) {
           request.setStagingTargetPath(services.layout().target(publication.staging()).toString());
         }
         var usage = driver.call(NodeGrpc.getNodeGetVolumeStatsMethod(), request.build()).getUsageList();

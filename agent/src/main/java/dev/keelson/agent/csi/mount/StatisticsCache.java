@@ -22,7 +22,7 @@ public final class StatisticsCache<K> {
   private static final Duration PERIOD = Duration.ofMinutes(1);
 
   /** How long a scrape waits for the queries that it has started. Later results are for the next scrape. */
-  private static final Duration WAIT = Duration.ofSeconds(1);
+  private static final Duration SCRAPE_TIMEOUT = Duration.ofSeconds(1);
 
   private final InstantSource clock;
   private final Function<Runnable, Thread> startThread;
@@ -37,13 +37,13 @@ public final class StatisticsCache<K> {
   }
 
   /** Returns the latest results of these queries, and forgets all others. */
-  public Map<K, VolumeStats> of(Map<K, Supplier<Optional<VolumeStats>>> queries) {
-    var end = clock.instant().plus(WAIT);
+  public Map<K, VolumeStats> collect(Map<K, Supplier<Optional<VolumeStats>>> queries) {
+    var end = clock.instant().plus(SCRAPE_TIMEOUT);
     try {
       for (var query : start(queries)) {
         var _ = query.join(Duration.between(clock.instant(), end));
       }
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
     return new HashMap<>(results);

@@ -12,7 +12,7 @@ public interface VolumeHost extends EventRecorder {
   TokenRequestStatus token(Pod pod, TokenRequest request);
 
   /** Records a metric; {@code operation} is kubelet's name, such as {@code volume_mount}. */
-  void finished(String operation, String driver, boolean succeeded, Duration took);
+  void recordOperation(String operation, String driver, boolean succeeded, Duration took);
 
   /** Called when the last volume of a released pod is unpublished. Must not block. */
   void released(String podUid);

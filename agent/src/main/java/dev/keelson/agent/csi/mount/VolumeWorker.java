@@ -31,14 +31,14 @@ final class VolumeWorker {
 
   final VolumeId id;
   final Mounter mounter;
-  final List<Use> uses = new ArrayList<>();
+  final List<VolumeUse> uses = new ArrayList<>();
 
-  private final Services services;
+  private final MountContext services;
   /** Guards all fields but {@link #mounter}, which the worker owns. It is notified of each change. */
   private final Object lock;
-  private final Consumer<Use> unpublished;
-  private final Runnable unstaged;
-  private final Schedule unstaging = new Schedule();
+  private final Consumer<VolumeUse> onUnpublished;
+  private final Runnable onUnstaged;
+  private final RetrySchedule unstaging = new RetrySchedule();
   private Optional<Worker> worker = Optional.empty();
   private boolean closed;
 
@@ -46,14 +46,15 @@ final class VolumeWorker {
     void run() throws CsiFailure, IOException, InterruptedException;
   }
 
-  /** The callbacks run with the lock held; after {@code unstaged}, the worker must get no more uses. */
-  VolumeWorker(Services services, VolumeId id, Object lock, Consumer<Use> unpublished, Runnable unstaged) {
+  /** The callbacks run with the lock held; after {@code onUnstaged}, the worker must get no more uses. */
+  VolumeWorker(MountContext services, VolumeId id, Object lock, Consumer<VolumeUse> onUnpublished,
+      Runnable onUnstaged) {
     this.services = services;
     this.id = id;
     this.mounter = new Mounter(services, id);
     this.lock = lock;
-    this.unpublished = unpublished;
-    this.unstaged = unstaged;
+    this.onUnpublished = onUnpublished;
+    this.onUnstaged = onUnstaged;
   }
 
   /** Wakes or starts the worker after a schedule has changed. The caller holds the lock. */
@@ -68,8 +69,8 @@ final class VolumeWorker {
 
   /** Resets all back-offs, and unstages a volume without uses. The caller holds the lock. */
   void retryNow() {
-    uses.stream().filter(use -> use.released || use.wanted.isPresent()).forEach(use -> use.schedule.now());
-    unstaging.now();
+    uses.stream().filter(use -> use.released || use.wanted.isPresent()).forEach(use -> use.schedule.resetAndTrigger());
+    unstaging.resetAndTrigger();
     wake();
   }
 
@@ -92,14 +93,14 @@ final class VolumeWorker {
       if (schedule.due().isAfter(now)) {
         return Next.after(Duration.between(now, schedule.due()).plusMillis(1));
       }
-      schedule.began();
+      schedule.markStarted();
       operation = first.map(this::task).orElse(this::unstage);
     }
     operation.run();
     return Next.now();
   }
 
-  private Runnable task(Use use) {
+  private Runnable task(VolumeUse use) {
     if (use.released) {
       return () -> unpublish(use);
     }
@@ -108,7 +109,7 @@ final class VolumeWorker {
     return () -> mount(use, volume, awaited);
   }
 
-  private void mount(Use use, PodVolume volume, boolean awaited) {
+  private void mount(VolumeUse use, PodVolume volume, boolean awaited) {
     // After a restart of the agent, running pods are known before their drivers, whose arrival brings another attempt.
     if (!awaited && !services.drivers().isRegistered(id.driver())) {
       return;
@@ -118,7 +119,7 @@ final class VolumeWorker {
     var failure = attempt(() -> result.set(mounter.mount(volume, awaited)));
     var now = services.clock().instant();
     if (result.get() == Mounter.Result.MOUNTED) {
-      services.host().finished("volume_mount", id.driver(), failure.isEmpty(), Duration.between(began, now));
+      services.host().recordOperation("volume_mount", id.driver(), failure.isEmpty(), Duration.between(began, now));
     }
     synchronized (lock) {
       use.overLimit = failure.isPresent() && mounter.step() == Mounter.Step.LIMIT;
@@ -132,7 +133,7 @@ final class VolumeWorker {
       if (result.get() == Mounter.Result.NOT_ATTACHED) {
         var since = use.unattachedSince.orElse(now);
         use.unattachedSince = Optional.of(since);
-        use.schedule.notAfter(now.plusMillis(
+        use.schedule.triggerBy(now.plusMillis(
             Math.clamp(Duration.between(since, now).toMillis() / 5, POLL_MILLIS_MIN, POLL_MILLIS_MAX)));
         return;
       }
@@ -156,7 +157,7 @@ final class VolumeWorker {
         mounter.step().text(volume.block()) + " failed for volume \"" + volume.publication().name() + "\" : " + cause);
   }
 
-  private void unpublish(Use use) {
+  private void unpublish(VolumeUse use) {
     var failure = measure("volume_unmount", () -> mounter.unpublish(use.publication));
     synchronized (lock) {
       use.unpublishFailure = failure;
@@ -167,8 +168,8 @@ final class VolumeWorker {
         }
       } else if (use.released) { // A static pod may have come back meanwhile.
         uses.remove(use);
-        unstaging.now();
-        unpublished.accept(use);
+        unstaging.resetAndTrigger();
+        onUnpublished.accept(use);
       }
       lock.notifyAll();
     }
@@ -179,7 +180,7 @@ final class VolumeWorker {
     synchronized (lock) {
       if (failure.isEmpty() && uses.isEmpty()) {
         closed = true;
-        unstaged.run();
+        onUnstaged.run();
       } else if (failure.isPresent() && unstaging.failed(services.clock().instant())) {
         LOG.warn("Failed to unstage volume {}; will retry: {}", id.uniqueName(), failure.get());
       }
@@ -189,7 +190,8 @@ final class VolumeWorker {
   private Optional<String> measure(String name, Operation operation) {
     var began = services.clock().instant();
     var failure = attempt(operation);
-    services.host().finished(name, id.driver(), failure.isEmpty(), Duration.between(began, services.clock().instant()));
+    services.host()
+        .recordOperation(name, id.driver(), failure.isEmpty(), Duration.between(began, services.clock().instant()));
     return failure;
   }
 

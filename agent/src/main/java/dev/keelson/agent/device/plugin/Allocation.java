@@ -18,7 +18,7 @@ public record Allocation(
     ids = List.copyOf(ids);
   }
 
-  boolean isOf(String container, String resource) {
+  boolean belongsTo(String container, String resource) {
     return this.container.equals(container) && this.resource.equals(resource);
   }
 }

@@ -23,7 +23,7 @@ public final class Allocations {
   private final Checkpoint checkpoint;
   private final Allocator allocator;
   private final InstantSource clock;
-  private final Set<String> formerPods;
+  private final Set<String> restoredPods;
   /** The requests of the pods that wait for devices, by pod UID. */
   private final Map<String, List<Request>> waiting = new ConcurrentHashMap<>();
   /** When each pod first failed to get devices from a registered plugin, by pod UID. */
@@ -35,13 +35,13 @@ public final class Allocations {
     this.checkpoint = new Checkpoint(directory);
     this.allocator = new Allocator(plugins, checkpoint, clock);
     this.clock = clock;
-    this.formerPods = checkpoint.podUids();
+    this.restoredPods = checkpoint.podUids();
     checkpoint.all().map(Allocation::resource).forEach(plugins::remember);
   }
 
   /** Records a running container's devices if the checkpoint lacks them. Must precede the admission of any pod. */
   public void recover(String podUid, String container, String resource, List<String> ids) {
-    if (checkpoint.of(podUid).stream().noneMatch(each -> each.isOf(container, resource))) {
+    if (checkpoint.of(podUid).stream().noneMatch(each -> each.belongsTo(container, resource))) {
       checkpoint.putInMemory(podUid, new Allocation(container, resource, ids, false, false, DeviceEdits.NONE));
       plugins.remember(resource);
     }
@@ -67,7 +67,7 @@ public final class Allocations {
     for (var request : requests) {
       var resource = allocator.require(request.resource());
       if (allocator.find(uid, request).filter(Allocation::complete)
-          .filter(had -> had.ids().stream().allMatch(resource::isHealthy)).isEmpty()) {
+          .filter(existing -> existing.ids().stream().allMatch(resource::isHealthy)).isEmpty()) {
         allocateOrGiveUp(uid, request, requests);
       }
     }
@@ -93,8 +93,8 @@ public final class Allocations {
     var allocations = new ArrayList<Allocation>();
     for (var request : requests) {
       if (request.container().equals(container)) {
-        var had = allocator.find(uid, request).filter(Allocation::complete);
-        var allocation = had.isPresent() ? had.get() : allocator.allocate(uid, request, requests);
+        var existing = allocator.find(uid, request).filter(Allocation::complete);
+        var allocation = existing.isPresent() ? existing.get() : allocator.allocate(uid, request, requests);
         if (plugins.find(request.resource()).flatMap(Resource::plugin).map(PluginConnection::needsPreStart)
             .orElse(allocation.preStart())) {
           allocator.require(request.resource()).plugin().orElseThrow().preStart(allocation.ids());
@@ -118,7 +118,7 @@ public final class Allocations {
 
   /** Releases the devices of pods that were deleted while no agent ran. */
   public void releaseOthers(Collection<String> known) {
-    formerPods.stream().filter(uid -> !known.contains(uid)).forEach(this::release);
+    restoredPods.stream().filter(uid -> !known.contains(uid)).forEach(this::release);
   }
 
   /** Handles an update of this node's Node object. */

@@ -22,7 +22,7 @@ final class Allocator {
   /** One lock per resource. Plugins rely on it too, because kubelet never allocates concurrently. */
   private final Map<String, Lock> locks = new ConcurrentHashMap<>();
   private final Timer durations = new Timer("kubelet_device_plugin_alloc_duration_seconds",
-      "Duration of Allocate calls to device plugins.", Timer.USUAL, "resource_name");
+      "Duration of Allocate calls to device plugins.", Timer.DEFAULT_BUCKETS, "resource_name");
 
   Allocator(DevicePlugins plugins, Checkpoint checkpoint, InstantSource clock) {
     this.plugins = plugins;
@@ -31,7 +31,7 @@ final class Allocator {
   }
 
   Optional<Allocation> find(String podUid, Request request) {
-    return checkpoint.of(podUid).stream().filter(each -> each.isOf(request.container(), request.resource()))
+    return checkpoint.of(podUid).stream().filter(each -> each.belongsTo(request.container(), request.resource()))
         .findFirst();
   }
 

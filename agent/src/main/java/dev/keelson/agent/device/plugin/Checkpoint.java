@@ -17,17 +17,17 @@ import org.slf4j.LoggerFactory;
 final class Checkpoint {
   private static final Logger LOG = LoggerFactory.getLogger(Checkpoint.class);
 
-  private final CheckpointFiles<Pod> files;
-  private final Map<String, Pod> pods;
+  private final CheckpointFiles<PodEntry> files;
+  private final Map<String, PodEntry> pods;
 
-  record Pod(List<Allocation> allocations) {
-    Pod {
+  record PodEntry(List<Allocation> allocations) {
+    PodEntry {
       allocations = List.copyOf(allocations);
     }
   }
 
   Checkpoint(Path directory) throws IOException {
-    this.files = new CheckpointFiles<>(directory, Pod.class);
+    this.files = new CheckpointFiles<>(directory, PodEntry.class);
     this.pods = new ConcurrentHashMap<>(files.readAll("the devices of running containers are read from the runtime"));
   }
 
@@ -65,9 +65,9 @@ final class Checkpoint {
     pods.put(podUid, with(podUid, allocation));
   }
 
-  private Pod with(String podUid, Allocation allocation) {
-    var others = of(podUid).stream().filter(each -> !each.isOf(allocation.container(), allocation.resource()));
-    return new Pod(Stream.concat(others, Stream.of(allocation)).toList());
+  private PodEntry with(String podUid, Allocation allocation) {
+    var others = of(podUid).stream().filter(each -> !each.belongsTo(allocation.container(), allocation.resource()));
+    return new PodEntry(Stream.concat(others, Stream.of(allocation)).toList());
   }
 
   /** Only logs a failure to delete the file, because the next agent releases the pod again. */

@@ -34,7 +34,7 @@ public record DeviceAdmission(Allocations allocations) {
   }
 
   /** Returns the node for the other admission checks, without the resources that {@link #refusal} checks. */
-  public Node remainder(Node node, Pod pod) {
+  public Node withoutPluginResources(Node node, Pod pod) {
     var decided = resources(pod).stream().filter(resource -> !resource.expired()).map(Resource::name).toList();
     if (decided.isEmpty()) {
       return node;

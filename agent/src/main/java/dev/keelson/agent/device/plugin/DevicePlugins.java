@@ -1,6 +1,6 @@
 package dev.keelson.agent.device.plugin;
 
-import dev.keelson.agent.metrics.Counts;
+import dev.keelson.agent.metrics.LabelledCounter;
 import dev.keelson.agent.node.DeviceCount;
 import dev.keelson.agent.plugin.Plugin;
 import dev.keelson.agent.plugin.PluginHandler;
@@ -39,14 +39,15 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
   private static final String VERSION = "v1beta1";
   private static final int RESOURCES_MAX = 256;
   /** Keeps a flapping plugin from flooding the API. */
-  private static final Duration NOTICE_PAUSE = Duration.ofMillis(200);
+  private static final Duration NOTIFY_INTERVAL_MIN = Duration.ofMillis(200);
 
   private final Timeouts timeouts;
   private final ResourceNames names;
-  private final Counts registrations =
-      new Counts("kubelet_device_plugin_registration_total", "Registrations of device plugins.", "resource_name");
+  private final LabelledCounter registrations =
+      new LabelledCounter("kubelet_device_plugin_registration_total", "Registrations of device plugins.",
+          "resource_name");
   private final Worker worker = Workers.SYSTEM.named("device timer").firstAfter(ChronoUnit.FOREVER.getDuration())
-      .atMostEvery(NOTICE_PAUSE).build(this::notifyListeners);
+      .atMostEvery(NOTIFY_INTERVAL_MIN).build(this::notifyListeners);
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
   /** An immutable snapshot of the resources, by name. */
@@ -65,7 +66,7 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
    */
   public record Timeouts(Duration call, Duration grace) {
     /** Kubelet's values, although kubelet applies the call timeout only to PreStartContainer. */
-    public static final Timeouts USUAL = new Timeouts(Duration.ofSeconds(30), Duration.ofMinutes(5));
+    public static final Timeouts DEFAULT = new Timeouts(Duration.ofSeconds(30), Duration.ofMinutes(5));
   }
 
   /** @param directory where the names of the resources are recorded; created with the first name */
@@ -103,33 +104,34 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
       return Optional.of("the ResourceName \"" + name + "\" is invalid");
     }
     try {
-      return follow(new PluginConnection(plugin, timeouts.call()));
+      return startWatching(new PluginConnection(plugin, timeouts.call()));
     } catch (AllocationFailure unreachable) {
       return Optional.of(unreachable.text());
     }
   }
 
-  private synchronized Optional<String> follow(PluginConnection plugin) {
+  private synchronized Optional<String> startWatching(PluginConnection plugin) {
     var name = plugin.resource();
     if (closed || (!connections.containsKey(name) && !resources.containsKey(name)
         && Math.max(connections.size(), resources.size()) >= RESOURCES_MAX)) {
       plugin.close();
       return Optional.of(closed ? "the agent is stopping" : "a node can have at most " + RESOURCES_MAX + " resources");
     }
-    Optional.ofNullable(connections.get(name)).ifPresent(former -> stopped(former, "another instance has registered"));
+    Optional.ofNullable(connections.get(name))
+        .ifPresent(former -> disconnect(former, "another instance has registered"));
     connections.put(name, plugin);
     registrations.of(name).increment();
-    Threads.start("device plugin", () -> stopped(plugin, plugin.watch(devices -> listed(plugin, devices))));
+    Threads.start("device plugin", () -> disconnect(plugin, plugin.watch(devices -> onDeviceList(plugin, devices))));
     return Optional.empty();
   }
 
   @Override
   public synchronized void deregister(Plugin plugin) {
-    Optional.ofNullable(connections.get(plugin.name())).filter(current -> current.isOf(plugin))
-        .ifPresent(current -> stopped(current, "it has left the plugin registry"));
+    Optional.ofNullable(connections.get(plugin.name())).filter(current -> current.belongsTo(plugin))
+        .ifPresent(current -> disconnect(current, "it has left the plugin registry"));
   }
 
-  private synchronized void listed(PluginConnection plugin, Map<String, Resource.Device> devices) {
+  private synchronized void onDeviceList(PluginConnection plugin, Map<String, Resource.Device> devices) {
     var name = plugin.resource();
     if (plugin.equals(connections.get(name))) {
       if (!resources.containsKey(name)) {
@@ -139,7 +141,7 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
     }
   }
 
-  private synchronized void stopped(PluginConnection plugin, String cause) {
+  private synchronized void disconnect(PluginConnection plugin, String cause) {
     var name = plugin.resource();
     if (connections.remove(name, plugin)) {
       LOG.warn("Disconnected from the device plugin of {}: {}", name, cause);
@@ -179,7 +181,7 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
   @SuppressWarnings("ReferenceEquality")
   private synchronized void expire(Resource resource) {
     if (!closed && resources.get(resource.name()) == resource) {
-      put(resource.afterGrace());
+      put(resource.asExpired());
     }
   }
 

@@ -25,22 +25,22 @@ import java.util.function.Consumer;
 final class PluginConnection implements AutoCloseable {
   /** The default of gRPC's clients, and so kubelet's. */
   private static final int RESPONSE_BYTES_MAX = 4 << 20;
-  private static final Duration CONNECT_MAX = Duration.ofSeconds(10);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
   private final Plugin registration;
-  private final Duration callMax;
+  private final Duration callTimeout;
   private final UnixChannel channel;
   private final DevicePluginOptions options;
 
   /** Waits for a plugin that registers before it listens. */
-  PluginConnection(Plugin registration, Duration callMax) throws AllocationFailure {
+  PluginConnection(Plugin registration, Duration callTimeout) throws AllocationFailure {
     var endpoint = registration.endpoint();
     this.registration = registration;
-    this.callMax = callMax;
+    this.callTimeout = callTimeout;
     this.channel = new UnixChannel(endpoint, RESPONSE_BYTES_MAX);
     try {
       this.options = channel.callWhenConnected(DevicePluginGrpc.getGetDevicePluginOptionsMethod(),
-          Empty.getDefaultInstance(), callMax.compareTo(CONNECT_MAX) < 0 ? callMax : CONNECT_MAX);
+          Empty.getDefaultInstance(), callTimeout.compareTo(CONNECT_TIMEOUT) < 0 ? callTimeout : CONNECT_TIMEOUT);
     } catch (StatusRuntimeException failed) {
       channel.close();
       throw AllocationFailure.temporary("failed to get the options of the plugin at " + endpoint + ": " + text(failed));
@@ -52,7 +52,7 @@ final class PluginConnection implements AutoCloseable {
   }
 
   @SuppressWarnings("ReferenceEquality") // The next instance of the plugin may have an equal registration.
-  boolean isOf(Plugin plugin) {
+  boolean belongsTo(Plugin plugin) {
     return registration == plugin;
   }
 
@@ -112,7 +112,7 @@ final class PluginConnection implements AutoCloseable {
   /** A lost connection is a temporary failure, so that the pod can retry with the plugin's next instance. */
   private <Q, A> A call(MethodDescriptor<Q, A> method, Q request, String prefix) throws AllocationFailure {
     try {
-      return channel.call(method, request, callMax);
+      return channel.call(method, request, callTimeout);
     } catch (StatusRuntimeException failed) {
       var code = failed.getStatus().getCode();
       throw code == Status.Code.UNAVAILABLE || code == Status.Code.CANCELLED

@@ -29,7 +29,7 @@ public final class RegistrationService implements UnixServer.Services {
   private final Path directory;
   private final DevicePlugins plugins;
   /** Limits concurrent registrations, because each has a connection with its own thread. */
-  private final Semaphore room = new Semaphore(64);
+  private final Semaphore permits = new Semaphore(64);
 
   private RegistrationService(Path directory, DevicePlugins plugins) {
     this.directory = directory;
@@ -60,7 +60,7 @@ public final class RegistrationService implements UnixServer.Services {
     return List.of(RegistrationGrpc.bindService(new RegistrationGrpc.AsyncService() {
       @Override
       public void register(RegisterRequest request, StreamObserver<Empty> response) {
-        refusal(request).ifPresentOrElse(reason -> {
+        tryRegister(request).ifPresentOrElse(reason -> {
           LOG.warn("Refused the device plugin of {}: {}", request.getResourceName(), reason);
           response.onError(Status.UNKNOWN.withDescription(reason).asException());
         }, () -> {
@@ -72,18 +72,18 @@ public final class RegistrationService implements UnixServer.Services {
     }));
   }
 
-  private Optional<String> refusal(RegisterRequest request) {
+  private Optional<String> tryRegister(RegisterRequest request) {
     var endpoint = endpoint(request.getEndpoint()).orElse(null);
     if (endpoint == null) {
       return Optional.of("the endpoint \"" + request.getEndpoint() + "\" is not the name of a socket in " + directory);
     }
-    if (!room.tryAcquire()) {
+    if (!permits.tryAcquire()) {
       return Optional.of("too many plugins are registering at the same time; try again");
     }
     try {
       return plugins.register(new Plugin(endpoint, request.getResourceName(), endpoint, List.of(request.getVersion())));
     } finally {
-      room.release();
+      permits.release();
     }
   }
 

@@ -22,7 +22,7 @@ record Request(String container, String resource, long count, int position, bool
       boolean stays = position >= pod.spec().initContainers().size() || Containers.isSidecar(container);
       var limits = container.resources().limits();
       for (var resource : limits.keySet()) {
-        if (ReportedResources.isExtended(resource) && !PodClaims.provide(pod, resource)) {
+        if (ReportedResources.isExtended(resource) && !PodClaims.providesResource(pod, resource)) {
           requests.add(new Request(container.name(), resource, limits.getOrZero(resource).value(), position, stays));
         }
       }

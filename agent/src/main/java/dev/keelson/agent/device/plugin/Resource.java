@@ -30,7 +30,7 @@ record Resource(String name, Optional<PluginConnection> plugin, Map<String, Devi
     return new Resource(name, Optional.empty(), devices, false);
   }
 
-  Resource afterGrace() {
+  Resource asExpired() {
     return new Resource(name, Optional.empty(), Map.of(), true);
   }
 

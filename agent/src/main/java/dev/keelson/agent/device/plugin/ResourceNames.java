@@ -20,8 +20,8 @@ record ResourceNames(Path directory) {
   private static final Logger LOG = LoggerFactory.getLogger(ResourceNames.class);
 
   static boolean isValid(String name) {
-    return ReportedResources.isExtended(name) && !name.startsWith("requests.") && Labels.key(name).isEmpty()
-        && Labels.key("requests." + name).isEmpty();
+    return ReportedResources.isExtended(name) && !name.startsWith("requests.") && Labels.keyErrors(name).isEmpty()
+        && Labels.keyErrors("requests." + name).isEmpty();
   }
 
   List<String> read() throws IOException {

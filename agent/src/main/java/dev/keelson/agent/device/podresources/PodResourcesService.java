@@ -1,13 +1,13 @@
 package dev.keelson.agent.device.podresources;
 
-import dev.keelson.agent.device.Devices;
+import dev.keelson.agent.device.DraClaims;
 import dev.keelson.agent.device.plugin.Allocations;
 import dev.keelson.agent.device.podresources.proto.GetRequest;
 import dev.keelson.agent.device.podresources.proto.GetResponse;
 import dev.keelson.agent.device.podresources.proto.ListResponse;
 import dev.keelson.agent.device.podresources.proto.PodResourcesListerGrpc;
 import dev.keelson.agent.grpc.UnixServer;
-import dev.keelson.agent.metrics.Counts;
+import dev.keelson.agent.metrics.LabelledCounter;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.serving.metrics.Family;
@@ -27,12 +27,12 @@ import java.util.function.Supplier;
 public final class PodResourcesService implements UnixServer.Services {
   private final Supplier<List<Pod>> pods;
   private final Allocations allocations;
-  private final Devices claims;
+  private final DraClaims claims;
   /** The counters, by the suffix of the metric's name. */
-  private final Map<String, Counts> counters = new ConcurrentSkipListMap<>();
+  private final Map<String, LabelledCounter> counters = new ConcurrentSkipListMap<>();
 
   /** @param pods the node's pods that have not terminated */
-  public PodResourcesService(Supplier<List<Pod>> pods, Allocations allocations, Devices claims) {
+  public PodResourcesService(Supplier<List<Pod>> pods, Allocations allocations, DraClaims claims) {
     this.pods = pods;
     this.allocations = allocations;
     this.claims = claims;
@@ -40,7 +40,7 @@ public final class PodResourcesService implements UnixServer.Services {
 
   @Override
   public List<ServerServiceDefinition> definitions() {
-    var listing = new Listing(allocations, claims);
+    var listing = new ResponseBuilder(allocations, claims);
     var list = PodResourcesListerGrpc.getListMethod();
     var oldList = list.toBuilder().setFullMethodName("v1alpha1.PodResourcesLister/List").build();
     return List.of(
@@ -54,11 +54,11 @@ public final class PodResourcesService implements UnixServer.Services {
             .addMethod(method(oldList, "v1alpha1", "list", _ -> list(listing))).build());
   }
 
-  private ListResponse list(Listing listing) {
+  private ListResponse list(ResponseBuilder listing) {
     return ListResponse.newBuilder().addAllPods(pods.get().stream().map(listing::pod).toList()).build();
   }
 
-  private GetResponse get(Listing listing, GetRequest request) {
+  private GetResponse get(ResponseBuilder listing, GetRequest request) {
     var name = request.getPodName();
     var namespace = request.getPodNamespace();
     return pods.get().stream().filter(pod -> ObjectKey.of(pod).equals(new ObjectKey(namespace, name)))
@@ -83,12 +83,12 @@ public final class PodResourcesService implements UnixServer.Services {
     }));
   }
 
-  private Counts counter(String name, String help) {
+  private LabelledCounter counter(String name, String help) {
     return counters.computeIfAbsent(name,
-        _ -> new Counts("kubelet_pod_resources_endpoint_" + name, help, "server_api_version"));
+        _ -> new LabelledCounter("kubelet_pod_resources_endpoint_" + name, help, "server_api_version"));
   }
 
   public List<Family> families() {
-    return counters.values().stream().map(Counts::family).toList();
+    return counters.values().stream().map(LabelledCounter::family).toList();
   }
 }

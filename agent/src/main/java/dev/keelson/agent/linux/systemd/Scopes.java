@@ -32,12 +32,12 @@ public final class Scopes {
     private static boolean succeeds() {
       try {
         // Not ordered before the agent's unit: the scope would wait for a stopping agent, which waits for this result.
-        Tools.HERE.run(command(PROBE, Optional.empty(), List.of("true")).toArray(String[]::new));
+        Tools.HOST.run(command(PROBE, Optional.empty(), List.of("true")).toArray(String[]::new));
         return true;
       } catch (ToolFailure failed) {
         LOG.warn("Failed to create a systemd scope, so containers outlive the agent's unit only with"
             + " KillMode=process: {}", failed.getMessage());
-      } catch (InterruptedException ending) {
+      } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
       }
       return false;
@@ -54,7 +54,7 @@ public final class Scopes {
    *
    * @param name {@code containerd}, {@code dns} or {@code guard}
    */
-  public static List<String> around(String name, List<String> command) {
+  public static List<String> wrap(String name, List<String> command) {
     if (!NAMES.contains(name)) {
       throw new IllegalArgumentException("\"keelson reset\" would not stop the scope " + name);
     }
@@ -96,7 +96,7 @@ public final class Scopes {
   /** Removes the scopes. On cgroup v1, systemd does not always notice that one is empty. */
   public static void stopAll() throws ToolFailure, InterruptedException {
     if (SystemState.hasSystemd()) {
-      Tools.HERE.run(Stream.concat(Stream.of("systemctl", "stop"),
+      Tools.HOST.run(Stream.concat(Stream.of("systemctl", "stop"),
           NAMES.stream().map(name -> "keelson-" + name + "-*.scope")).toArray(String[]::new));
     }
   }

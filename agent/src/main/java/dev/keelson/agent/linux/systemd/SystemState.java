@@ -15,7 +15,7 @@ public final class SystemState {
   /** Created by process 1 of a node of a local cluster. */
   private static final Path LOCAL_SHUTDOWN = Path.of("/run/keelson-local-shutdown");
   /** Well below the 90 s after which systemd kills an agent that is stopping. */
-  private static final Duration QUERY_MAX = Duration.ofSeconds(25);
+  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(25);
 
   private SystemState() {}
 
@@ -35,7 +35,7 @@ public final class SystemState {
       return true;
     }
     try {
-      return hasSystemd() && Tools.HERE.withTimeout(QUERY_MAX)
+      return hasSystemd() && Tools.HOST.withTimeout(QUERY_TIMEOUT)
           .run("systemctl", "show", "--property=SystemState").contains("SystemState=stopping");
     } catch (ToolFailure failed) {
       LOG.warn("Failed to query whether the machine is shutting down; pods keep running: {}", failed.getMessage());

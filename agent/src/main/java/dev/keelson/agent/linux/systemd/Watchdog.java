@@ -24,25 +24,25 @@ public final class Watchdog implements AutoCloseable {
   private final Optional<Worker> worker;
   private volatile Runnable check = () -> { };
 
-  private Watchdog(Optional<Duration> timeout, Runnable alive) {
+  private Watchdog(Optional<Duration> timeout, Runnable notifyAlive) {
     this.worker = timeout.map(
-        limit -> Workers.SYSTEM.named("watchdog").onPlatformThread().build(() -> checkAndNotify(limit, alive)));
+        limit -> Workers.SYSTEM.named("watchdog").onPlatformThread().build(() -> checkAndNotify(limit, notifyAlive)));
   }
 
   /**
    * Starts the worker if there is a timeout.
    *
    * @param timeout the unit's WatchdogSec
-   * @param alive sends the message to systemd
+   * @param notifyAlive sends the message to systemd
    */
-  public static Watchdog start(Optional<Duration> timeout, Runnable alive) {
-    var watchdog = new Watchdog(timeout, alive);
+  public static Watchdog start(Optional<Duration> timeout, Runnable notifyAlive) {
+    var watchdog = new Watchdog(timeout, notifyAlive);
     watchdog.worker.ifPresent(Worker::start);
     return watchdog;
   }
 
   /** Sets the check, which blocks while the agent is hung. It must not depend on the API server or the runtime. */
-  public void watch(Runnable check) {
+  public void setCheck(Runnable check) {
     this.check = check;
   }
 
@@ -61,14 +61,14 @@ public final class Watchdog implements AutoCloseable {
     return Threads.start("liveness check", check);
   }
 
-  private Next checkAndNotify(Duration limit, Runnable alive) throws InterruptedException {
+  private Next checkAndNotify(Duration limit, Runnable notifyAlive) throws InterruptedException {
     var checking = startCheck();
     if (!checking.join(limit.dividedBy(2))) {
       LOG.error("The agent has not responded for {} s; systemd restarts it after {} s (WatchdogSec)",
           limit.dividedBy(2).toSeconds(), limit.toSeconds());
       checking.join();
     }
-    alive.run();
+    notifyAlive.run();
     return Next.after(Collections.min(List.of(limit.dividedBy(4), PERIOD_MAX)));
   }
 

@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 /** Runs programs, and blocks until they have finished. Immutable; the callers are virtual threads. */
 public final class Tools {
   /** Runs programs in the namespaces of this process. */
-  public static final Tools HERE = new Tools(List.of());
+  public static final Tools HOST = new Tools(List.of());
 
-  private static final int SHOWN_CHARACTERS = 600;
+  private static final int OUTPUT_CHARS_MAX = 600;
   /** Long, because the rules of a large cluster can take minutes on a busy machine. */
   private static final int TIMEOUT_MINUTES = 5;
 
@@ -48,17 +48,17 @@ public final class Tools {
   }
 
   /** Returns a copy that passes each command line to the program {@code wrapper}. */
-  Tools behind(String... wrapper) {
+  Tools wrappedBy(String... wrapper) {
     return new Tools(Stream.concat(Stream.of(wrapper), prefix.stream()).toList(), timeout, namespace);
   }
 
   /** Runs Java code in the programs' network namespace, to which sockets and /proc/sys/net belong. */
-  public <T> T inside(NetworkNamespace.Work<T> work) throws IOException {
+  public <T> T runInNamespace(NetworkNamespace.Work<T> work) throws IOException {
     if (namespace.isEmpty()) {
       return work.run();
     }
     try (var other = NetworkNamespace.open(Path.of("/run/netns", namespace.get()))) {
-      return other.inside(work);
+      return other.runInside(work);
     }
   }
 
@@ -69,15 +69,15 @@ public final class Tools {
 
   /** Runs a program and returns its output. A program that does not finish in time is killed, and counts as failed. */
   public String run(String... command) throws ToolFailure, InterruptedException {
-    return feed("", command);
+    return runWithInput("", command);
   }
 
   /** Like {@link #run}, with {@code input} on the program's standard input. */
-  public String feed(String input, String... command) throws ToolFailure, InterruptedException {
+  public String runWithInput(String input, String... command) throws ToolFailure, InterruptedException {
     var process = start(command);
     var overdue = new CompletableFuture<Boolean>().completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS);
-    var _ = overdue.thenAccept(late -> {
-      if (late) {
+    var _ = overdue.thenAccept(timedOut -> {
+      if (timedOut) {
         kill(process.toHandle());
       }
     });
@@ -88,7 +88,7 @@ public final class Tools {
       int code = process.waitFor();
       if (code != 0) {
         var end = overdue.isDone() ? " was killed after " + timeout.toSeconds() + " s" : " exited with code " + code;
-        throw new ToolFailure(String.join(" ", command) + end + ": " + shown(output));
+        throw new ToolFailure(String.join(" ", command) + end + ": " + truncate(output));
       }
       return output;
     } catch (IOException broken) {
@@ -125,8 +125,8 @@ public final class Tools {
     }
   }
 
-  private static String shown(String output) {
+  private static String truncate(String output) {
     var text = output.strip();
-    return text.length() <= SHOWN_CHARACTERS ? text : text.substring(0, SHOWN_CHARACTERS) + " ...";
+    return text.length() <= OUTPUT_CHARS_MAX ? text : text.substring(0, OUTPUT_CHARS_MAX) + " ...";
   }
 }

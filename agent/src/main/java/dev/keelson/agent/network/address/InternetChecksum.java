@@ -8,12 +8,12 @@ public final class InternetChecksum {
 
   /** Computes the checksum of a message of an even length whose checksum is still zero. */
   public static short of(byte[] source, byte[] destination, byte protocol, byte[] message) {
-    int sum = words(source) + words(destination) + protocol + message.length + words(message);
+    int sum = sumOfWords(source) + sumOfWords(destination) + protocol + message.length + sumOfWords(message);
     sum = (sum >>> Short.SIZE) + (sum & 0xffff);
     return (short) ~(sum + (sum >>> Short.SIZE));
   }
 
-  private static int words(byte[] bytes) {
+  private static int sumOfWords(byte[] bytes) {
     return ByteBuffer.wrap(bytes).asCharBuffer().chars().sum();
   }
 }

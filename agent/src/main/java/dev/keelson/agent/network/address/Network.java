@@ -36,7 +36,7 @@ public record Network(InetAddress address, int bits) implements Comparable<Netwo
   /** Accepts what the API accepts: spaces around the text, leading zeros in the prefix length, and host bits. */
   public static Optional<Network> parse(String text) {
     var stripped = text.strip();
-    if (!IpSyntax.network(stripped).isEmpty()) {
+    if (!IpSyntax.cidrErrors(stripped).isEmpty()) {
       return Optional.empty();
     }
     var halves = stripped.split("/", 2);

@@ -62,7 +62,7 @@ public final class PodRanges {
         own.stream().flatMap(claim -> claim.addresses().stream()).map(Network::of).toList());
     for (var claim : claims) {
       for (var network : claim.networks()) {
-        ranges.objection(network, claim.node().equals(self)).ifPresentOrElse(
+        ranges.refusalReason(network, claim.node().equals(self)).ifPresentOrElse(
             cause -> ranges.refusals.putIfAbsent(claim.node(), "pod CIDR " + network + " " + cause),
             () -> ranges.grant(network, claim.node()));
       }
@@ -75,7 +75,7 @@ public final class PodRanges {
     byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(network);
   }
 
-  private Optional<String> objection(Network network, boolean own) {
+  private Optional<String> refusalReason(Network network, boolean own) {
     if (isSpecial(network)) {
       return Optional.of("contains loopback, link-local or multicast addresses");
     }

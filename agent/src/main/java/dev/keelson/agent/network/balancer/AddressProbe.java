@@ -36,11 +36,11 @@ final class AddressProbe implements AutoCloseable {
   private static final int FRAMES_MAX = 20_000;
 
   private final Tools tools;
-  private final Runnable changed;
+  private final Runnable onChange;
   private final Map<InetAddress, Target> targets = new HashMap<>();
   private final Map<Frames, NeighbourSocket> sockets = new EnumMap<>(Frames.class);
-  private final Worker worker = Workers.SYSTEM.named("address probe").dieOnFailure().build(this::round);
-  private Optional<Device.Card> card = Optional.empty();
+  private final Worker worker = Workers.SYSTEM.named("address probe").dieOnFailure().build(this::probeOnce);
+  private Optional<BalancerDevice.Nic> nic = Optional.empty();
   private Optional<Neighbours> neighbours = Optional.empty();
   /** Only an idle worker is woken, because an early round would count the pending probes as missed. */
   private boolean idle = true;
@@ -48,20 +48,20 @@ final class AddressProbe implements AutoCloseable {
   private record Target(String address, int place, Standby standby) {}
 
   /** This node's place in the line of succession of an address, where the owner has 0. */
-  record Place(int number, boolean isOwnerUnreachable) {}
+  record Succession(int number, boolean isOwnerUnreachable) {}
 
   /**
-   * @param changed runs when this node starts or stops announcing an address in place of its owner; it must not block
+   * @param onChange runs when this node starts or stops announcing an address in place of its owner; it must not block
    */
-  AddressProbe(Tools tools, Runnable changed) {
+  AddressProbe(Tools tools, Runnable onChange) {
     this.tools = tools;
-    this.changed = changed;
+    this.onChange = onChange;
   }
 
   /** Sets the addresses to probe. */
-  synchronized void follow(Map<String, Place> places) {
-    targets.values().removeIf(target -> !places.containsKey(target.address));
-    places.forEach((address, place) -> {
+  synchronized void setTargets(Map<String, Succession> successions) {
+    targets.values().removeIf(target -> !successions.containsKey(target.address));
+    successions.forEach((address, place) -> {
       var standby = standby(address).orElseGet(Standby::new);
       standby.setOwnerUnreachable(place.isOwnerUnreachable);
       targets.put(InetAddress.ofLiteral(address), new Target(address, place.number, standby));
@@ -74,15 +74,15 @@ final class AddressProbe implements AutoCloseable {
   }
 
   /** Sets the network interface to probe from, with its neighbours. */
-  synchronized void use(Optional<Neighbours> now) {
+  synchronized void setNeighbours(Optional<Neighbours> now) {
     neighbours = now;
-    if (!now.map(Neighbours::card).equals(card)) {
-      card = now.map(Neighbours::card);
+    if (!now.map(Neighbours::card).equals(nic)) {
+      nic = now.map(Neighbours::card);
       closeSockets();
     }
   }
 
-  synchronized boolean needsCard() {
+  synchronized boolean needsNic() {
     return !targets.isEmpty();
   }
 
@@ -109,7 +109,7 @@ final class AddressProbe implements AutoCloseable {
   }
 
   /** Evaluates the replies to the last probes, and sends new ones. They must be answered before the next round. */
-  private synchronized Next round() throws InterruptedException {
+  private synchronized Next probeOnce() throws InterruptedException {
     if (targets.isEmpty()) {
       closeSockets();
       idle = true;
@@ -117,26 +117,26 @@ final class AddressProbe implements AutoCloseable {
     }
     var requests = new HashSet<SecondOpinion>();
     sockets.forEach((frames, socket) ->
-        receive(socket, frames == Frames.EXPERIMENTAL ? frame -> takeOpinion(frame, requests) : this::takeReply));
-    boolean deaf = targets.values().stream().anyMatch(target -> target.standby.dependsOnHearing(target.place))
-        && isDeaf();
+        receive(socket, frames == Frames.EXPERIMENTAL ? frame -> onOpinion(frame, requests) : this::onReply));
+    boolean isolated = targets.values().stream().anyMatch(target -> target.standby.needsIsolationCheck(target.place))
+        && isIsolated();
     for (var target : targets.values()) {
-      if (target.standby.judge(target.place, card.map(Device.Card::address).orElse(""), deaf)) {
+      if (target.standby.evaluate(target.place, nic.map(BalancerDevice.Nic::address).orElse(""), isolated)) {
         LOG.info(target.standby.isActive() ? "No node responds for load balancer IP {}; taking it over"
-            : deaf ? "This node receives from no other machine; giving up load balancer IP {}"
+            : isolated ? "This node receives from no other machine; giving up load balancer IP {}"
             : "Another node responds for load balancer IP {}; giving it back", target.address);
-        changed.run();
+        onChange.run();
       }
     }
-    card.ifPresent(from -> {
-      requests.forEach(request -> vouch(from, request));
-      targets.forEach((address, target) -> ask(from, address, target));
+    nic.ifPresent(from -> {
+      requests.forEach(request -> reportHolder(from, request));
+      targets.forEach((address, target) -> sendProbe(from, address, target));
     });
     boolean missed = targets.values().stream().anyMatch(target -> target.standby.isSuspicious());
     return Next.after(missed ? PERIOD_AFTER_MISS : PERIOD);
   }
 
-  private boolean isDeaf() throws InterruptedException {
+  private boolean isIsolated() throws InterruptedException {
     try {
       return neighbours.isPresent() && !neighbours.get().anyResponds();
     } catch (IOException failed) {
@@ -150,26 +150,26 @@ final class AddressProbe implements AutoCloseable {
         .forEach(frames);
   }
 
-  private void takeReply(byte[] frame) {
-    Solicitation.reply(frame).filter(reply -> !isOwn(reply.card()))
-        .ifPresent(reply -> standby(reply.address()).ifPresent(standby -> standby.replied(reply.card())));
+  private void onReply(byte[] frame) {
+    Solicitation.parseReply(frame).filter(reply -> !isOwn(reply.card()))
+        .ifPresent(reply -> standby(reply.address()).ifPresent(standby -> standby.onReply(reply.card())));
   }
 
-  private void takeOpinion(byte[] frame, Set<SecondOpinion> requests) {
+  private void onOpinion(byte[] frame, Set<SecondOpinion> requests) {
     SecondOpinion.parse(frame).filter(opinion -> !isOwn(opinion.sender())).ifPresent(opinion -> {
       if (opinion.holder().isEmpty()) {
         requests.add(opinion);
       } else if (!isOwn(opinion.holder().get())) {
-        standby(opinion.address()).ifPresent(standby -> standby.vouched(opinion.holder().get()));
+        standby(opinion.address()).ifPresent(standby -> standby.onVouch(opinion.holder().get()));
       }
     });
   }
 
   private boolean isOwn(String address) {
-    return card.filter(own -> own.address().equals(address)).isPresent();
+    return nic.filter(own -> own.address().equals(address)).isPresent();
   }
 
-  private void vouch(Device.Card from, SecondOpinion request) {
+  private void reportHolder(BalancerDevice.Nic from, SecondOpinion request) {
     var holder = standby(request.address()).flatMap(Standby::witnessedHolder);
     try {
       if (holder.isPresent()) {
@@ -181,12 +181,12 @@ final class AddressProbe implements AutoCloseable {
   }
 
   /** Sends a probe and, if needed, a request for a second opinion. A failed send does not count as a miss. */
-  private void ask(Device.Card from, InetAddress address, Target target) {
+  private void sendProbe(BalancerDevice.Nic from, InetAddress address, Target target) {
     try {
       var frame = Solicitation.of(from, address, target.standby.holder());
       if (frame.isPresent()) {
-        socket(from, Solicitation.replies(Family.of(address))).send(frame.get());
-        target.standby.asked();
+        socket(from, Solicitation.replyFrames(Family.of(address))).send(frame.get());
+        target.standby.probeSent();
       }
       var opinions = socket(from, Frames.EXPERIMENTAL); // also opens it for the requests of others
       if (target.standby.needsSecondOpinion()) {
@@ -197,10 +197,10 @@ final class AddressProbe implements AutoCloseable {
     }
   }
 
-  private NeighbourSocket socket(Device.Card from, Frames frames) throws IOException {
+  private NeighbourSocket socket(BalancerDevice.Nic from, Frames frames) throws IOException {
     var socket = sockets.get(frames);
     if (socket == null) {
-      socket = tools.inside(() -> NeighbourSocket.open(from.device(), frames));
+      socket = tools.runInNamespace(() -> NeighbourSocket.open(from.device(), frames));
       sockets.put(frames, socket);
     }
     return socket;
@@ -214,7 +214,7 @@ final class AddressProbe implements AutoCloseable {
   @Override
   public synchronized void close() {
     worker.cancel();
-    card = Optional.empty();
+    nic = Optional.empty();
     closeSockets();
   }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds out once, by ARP or NDP, which other machines hold some addresses. Blocks for up to a quarter of a second. */
-record AddressQuery(Device.Card card, Tools tools) {
+record AddressQuery(BalancerDevice.Nic card, Tools tools) {
   private static final Wait FOR_REPLIES = Wait.atMost(Duration.ofMillis(60)).every(Duration.ofMillis(5));
   private static final int ATTEMPTS = 4;
   private static final int FRAMES_PER_POLL = 500;
@@ -25,22 +25,22 @@ record AddressQuery(Device.Card card, Tools tools) {
    * @param addresses addresses of one family
    * @param enough the number of replies after which to stop waiting
    */
-  Optional<Map<InetAddress, String>> ask(List<InetAddress> addresses, int enough)
+  Optional<Map<InetAddress, String>> resolve(List<InetAddress> addresses, int enough)
       throws IOException, InterruptedException {
     var requests = addresses.stream().flatMap(each -> Solicitation.of(card, each, Optional.empty()).stream()).toList();
     if (requests.isEmpty()) {
       return Optional.empty();
     }
     var holders = new HashMap<InetAddress, String>();
-    var frames = Solicitation.replies(Family.of(addresses.getFirst()));
-    try (var socket = tools.inside(() -> NeighbourSocket.open(card.device(), frames))) {
+    var frames = Solicitation.replyFrames(Family.of(addresses.getFirst()));
+    try (var socket = tools.runInNamespace(() -> NeighbourSocket.open(card.device(), frames))) {
       for (int attempt = 0; attempt < ATTEMPTS && holders.size() < enough; attempt++) {
         for (var request : requests) {
           socket.send(request);
         }
         var _ = FOR_REPLIES.until(() -> {
           Stream.generate(socket::receive).takeWhile(Optional::isPresent).limit(FRAMES_PER_POLL)
-              .flatMap(frame -> frame.flatMap(Solicitation::reply).stream())
+              .flatMap(frame -> frame.flatMap(Solicitation::parseReply).stream())
               .filter(reply -> !reply.card().equals(card.address()) && addresses.contains(reply.address()))
               .forEach(reply -> holders.put(reply.address(), reply.card()));
           return holders.size() >= enough;

@@ -16,20 +16,20 @@ final class Announcement {
 
   private Announcement() {}
 
-  interface Wire {
+  interface FrameSender {
     void send(int device, byte[] frame) throws IOException;
   }
 
   /** Builds the frame that maps an IP address to a MAC address such as {@code 02:42:ac:11:00:02}. */
-  static byte[] of(String card, String address) {
-    var sender = HexFormat.ofDelimiter(":").parseHex(card);
+  static byte[] of(String mac, String address) {
+    var sender = HexFormat.ofDelimiter(":").parseHex(mac);
     var ip = InetAddress.ofLiteral(address).getAddress();
     return ip.length == Integer.BYTES ? request(sender, ip) : NeighbourDiscovery.advertisement(sender, ip);
   }
 
   /** Announces another machine's MAC address. The frame's source stays the sender, or switches learn a wrong port. */
-  static byte[] onBehalf(String card, String address, String sender) {
-    return ByteBuffer.wrap(of(card, address)).put(BROADCAST.length, HexFormat.ofDelimiter(":").parseHex(sender))
+  static byte[] onBehalf(String mac, String address, String sender) {
+    return ByteBuffer.wrap(of(mac, address)).put(BROADCAST.length, HexFormat.ofDelimiter(":").parseHex(sender))
         .array();
   }
 

@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.election.Candidate;
 import dev.keelson.orchestrator.client.election.Election;
 import dev.keelson.orchestrator.client.election.ElectionTimes;
-import dev.keelson.orchestrator.client.election.Servers;
+import dev.keelson.orchestrator.client.election.ServerHealth;
 import dev.keelson.orchestrator.client.election.Takeover;
 import dev.keelson.orchestrator.client.election.VirtualAddresses;
 import dev.keelson.orchestrator.object.ObjectKey;
@@ -53,17 +53,17 @@ public final class ApiAddress implements VirtualAddresses {
   }
 
   @Override
-  public AutoCloseable share(String address, String own, ApiClient client, Servers servers, InstantSource clock)
+  public AutoCloseable share(String address, String own, ApiClient client, ServerHealth servers, InstantSource clock)
       throws InterruptedException {
     var lease = new ObjectKey("kube-system", "keelson-api-address-" + address.replace(':', '-').replaceAll("-$", "-0"));
     if (isNew(client, lease)) {
-      var user = VirtualAddressCheck.user(address, VirtualAddressCheck.checkNetwork(address, own));
-      if (user.isPresent() && isNew(client, lease)) { // or another server has been elected meanwhile
-        throw VirtualAddressCheck.inUse(address, user.get());
+      var holderMac = VirtualAddressCheck.findHolder(address, VirtualAddressCheck.checkNetwork(address, own));
+      if (holderMac.isPresent() && isNew(client, lease)) { // or another server has been elected meanwhile
+        throw VirtualAddressCheck.inUse(address, holderMac.get());
       }
     }
     EtherSocket.load();
-    var holding = new Holding(address, IpSyntax.parse(own).map(IpSyntax::text).orElse(own));
+    var holding = new AddressHolder(address, IpSyntax.parse(own).map(IpSyntax::text).orElse(own));
     // The identity outlasts a restart, so that a holder need not wait for its own Lease to expire.
     var candidate = new Candidate(lease, own, TIMES, Takeover.whenDown(servers));
     return Election.start(client, candidate, clock, () -> holding::release, holding::renew);
@@ -78,13 +78,13 @@ public final class ApiAddress implements VirtualAddresses {
   }
 
   /** Adds and removes the address on this server. Only the election's worker calls it. */
-  private static final class Holding {
+  private static final class AddressHolder {
     private final String address;
     private final String own;
-    private Optional<Device.Card> card = Optional.empty();
+    private Optional<BalancerDevice.Nic> nic = Optional.empty();
     private String lastFailure = "";
 
-    Holding(String address, String own) {
+    AddressHolder(String address, String own) {
       this.address = address;
       this.own = own;
     }
@@ -95,23 +95,23 @@ public final class ApiAddress implements VirtualAddresses {
      */
     boolean renew() {
       try {
-        var here = card.isPresent() ? card.get() : new Device(Tools.HERE).card(own)
+        var here = nic.isPresent() ? nic.get() : new BalancerDevice(Tools.HOST).findNic(own)
             .orElseThrow(() -> new IOException("no Ethernet interface has the address " + own));
-        card = Optional.of(here);
+        nic = Optional.of(here);
         // Never preferred, so that the machine's own connections do not use it as their source.
         var command = "ip addr replace %s dev %s valid_lft %d preferred_lft 0%s".formatted(
             withPrefix(), here.name(), LIFETIME.toSeconds(), IpSyntax.isV6(address) ? " nodad" : "");
-        Tools.HERE.run(command.split(" "));
+        Tools.HOST.run(command.split(" "));
         EtherSocket.send(here.device(), Announcement.of(here.address(), address));
         lastFailure = "";
       } catch (IOException failed) {
-        card = Optional.empty();
+        nic = Optional.empty();
         if (!lastFailure.equals(failed.toString())) {
           LOG.error("Failed to hold the virtual address {}; will retry: {}", address, failed.getMessage());
         }
         lastFailure = failed.toString();
         return false;
-      } catch (InterruptedException ending) {
+      } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
       }
       return true;
@@ -119,13 +119,13 @@ public final class ApiAddress implements VirtualAddresses {
 
     void release() throws InterruptedException {
       try {
-        if (card.isPresent()) {
-          Tools.HERE.run("ip", "addr", "del", withPrefix(), "dev", card.get().name());
+        if (nic.isPresent()) {
+          Tools.HOST.run("ip", "addr", "del", withPrefix(), "dev", nic.get().name());
         }
       } catch (IOException expired) {
         LOG.debug("The virtual address {} is gone already: {}", address, expired.getMessage());
       }
-      card = Optional.empty();
+      nic = Optional.empty();
     }
 
     private String withPrefix() {

@@ -8,8 +8,8 @@ public final class BalancerRemoval {
   private BalancerRemoval() {}
 
   public static void remove(Tools tools) throws IOException, InterruptedException {
-    var device = new Device(tools);
-    for (var address : device.present()) {
+    var device = new BalancerDevice(tools);
+    for (var address : device.addresses()) {
       device.remove(address);
     }
     device.delete();

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Points clients to the holder of the addresses that this node has given up. That holder may never have noticed a
  * second one, and would announce them again only much later.
  */
-record HandBack(Device.Card card, Tools tools, Announcement.Wire wire) {
+record HandBack(BalancerDevice.Nic card, Tools tools, Announcement.FrameSender wire) {
   private static final Logger LOG = LoggerFactory.getLogger(HandBack.class);
 
   /** @param known returns the MAC address that holds an address, if this node has probed it */
@@ -25,7 +25,7 @@ record HandBack(Device.Card card, Tools tools, Announcement.Wire wire) {
       for (var family : Family.values()) {
         var unknown = addresses.stream().filter(each -> Family.of(each) == family && known.apply(each).isEmpty())
             .map(InetAddress::ofLiteral).toList();
-        new AddressQuery(card, tools).ask(unknown, unknown.size()).ifPresent(holders::putAll);
+        new AddressQuery(card, tools).resolve(unknown, unknown.size()).ifPresent(holders::putAll);
       }
       for (var address : addresses) {
         var holder = known.apply(address).or(() -> Optional.ofNullable(holders.get(InetAddress.ofLiteral(address))));

@@ -26,8 +26,8 @@ final class NeighbourDiscovery {
   private static final int OVERRIDE = 0x2000_0000;
 
   /** The headers of the link-layer address options: type, and a length of eight bytes. */
-  private static final short SOURCE_CARD = 0x0101;
-  private static final short TARGET_CARD = 0x0201;
+  private static final short SOURCE_MAC_OPTION = 0x0101;
+  private static final short TARGET_MAC_OPTION = 0x0201;
 
   private static final int FRAME_HEADER_BYTES = 14;
   private static final int PACKET_HEADER_BYTES = 40;
@@ -37,24 +37,24 @@ final class NeighbourDiscovery {
   private NeighbourDiscovery() {}
 
   /** Builds an unsolicited advertisement (§7.2.6). */
-  static byte[] advertisement(byte[] card, byte[] address) {
-    return frame(card, address, ALL_NODES, message(ADVERTISEMENT, OVERRIDE, address, TARGET_CARD, card));
+  static byte[] advertisement(byte[] mac, byte[] address) {
+    return frame(mac, address, ALL_NODES, message(ADVERTISEMENT, OVERRIDE, address, TARGET_MAC_OPTION, mac));
   }
 
-  static byte[] solicitation(byte[] card, byte[] own, byte[] address) {
+  static byte[] solicitation(byte[] mac, byte[] own, byte[] address) {
     var group = ByteBuffer.wrap(SOLICITED_NODE.clone()).put(address.length - 3, address, address.length - 3, 3);
-    return frame(card, own, group.array(), message(SOLICITATION, 0, address, SOURCE_CARD, card));
+    return frame(mac, own, group.array(), message(SOLICITATION, 0, address, SOURCE_MAC_OPTION, mac));
   }
 
-  private static byte[] message(byte type, int flags, byte[] address, short option, byte[] card) {
+  private static byte[] message(byte type, int flags, byte[] address, short option, byte[] mac) {
     return ByteBuffer.allocate(MESSAGE_BYTES).put(type).put((byte) 0).putShort((short) 0)
-        .putInt(flags).put(address).putShort(option).put(card).array();
+        .putInt(flags).put(address).putShort(option).put(mac).array();
   }
 
-  private static byte[] frame(byte[] card, byte[] source, byte[] group, byte[] message) {
+  private static byte[] frame(byte[] mac, byte[] source, byte[] group, byte[] message) {
     ByteBuffer.wrap(message).putShort(CHECKSUM, InternetChecksum.of(source, group, ICMPV6, message));
     return ByteBuffer.allocate(FRAME_HEADER_BYTES + PACKET_HEADER_BYTES + MESSAGE_BYTES)
-        .putShort(MULTICAST).put(group, group.length - Integer.BYTES, Integer.BYTES).put(card).putShort(IPV6)
+        .putShort(MULTICAST).put(group, group.length - Integer.BYTES, Integer.BYTES).put(mac).putShort(IPV6)
         .putInt(VERSION).putShort((short) MESSAGE_BYTES).put(ICMPV6).put(HOPS).put(source).put(group)
         .put(message).array();
   }

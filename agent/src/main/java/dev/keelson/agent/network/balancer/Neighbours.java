@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param addresses their IP addresses, all of one family
  */
-record Neighbours(Device.Card card, List<InetAddress> addresses, Tools tools) {
+record Neighbours(BalancerDevice.Nic card, List<InetAddress> addresses, Tools tools) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int ADDRESSES_MAX = 8;
 
@@ -26,7 +26,7 @@ record Neighbours(Device.Card card, List<InetAddress> addresses, Tools tools) {
   }
 
   /** Picks the default gateway and entries of the kernel's neighbour table: other nodes, a witness, clients. */
-  static Neighbours of(Device.Card card, Family family, Tools tools) throws IOException, InterruptedException {
+  static Neighbours of(BalancerDevice.Nic card, Family family, Tools tools) throws IOException, InterruptedException {
     var option = family == Family.IPV4 ? "-4" : "-6";
     var gateways = JSON.readTree(tools.run("ip", "-j", option, "route", "show", "default", "dev", card.name()));
     var known = JSON.readTree(tools.run("ip", "-j", option, "neigh", "show", "dev", card.name())).valueStream()
@@ -40,6 +40,6 @@ record Neighbours(Device.Card card, List<InetAddress> addresses, Tools tools) {
 
   /** Whether any of the machines responds; true if there are none. Blocks for up to a quarter of a second. */
   boolean anyResponds() throws IOException, InterruptedException {
-    return new AddressQuery(card, tools).ask(addresses, 1).map(replies -> !replies.isEmpty()).orElse(true);
+    return new AddressQuery(card, tools).resolve(addresses, 1).map(replies -> !replies.isEmpty()).orElse(true);
   }
 }

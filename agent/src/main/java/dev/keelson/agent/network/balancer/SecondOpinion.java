@@ -17,11 +17,11 @@ import java.util.Optional;
  * @param holder the holder's MAC address; empty in a request
  */
 record SecondOpinion(String sender, InetAddress address, Optional<String> holder) {
-  private static final HexFormat CARD = HexFormat.ofDelimiter(":");
+  private static final HexFormat MAC_FORMAT = HexFormat.ofDelimiter(":");
   private static final String BROADCAST = "ff:ff:ff:ff:ff:ff";
   /** Other programs may use the same EtherType. */
   private static final int MAGIC = 0x4b4c_4231;
-  private static final int CARD_BYTES = 6;
+  private static final int MAC_BYTES = 6;
   private static final int MAGIC_OFFSET = 14;
   private static final int HOLDER_OFFSET = 18;
   private static final int LENGTH_OFFSET = 24;
@@ -31,13 +31,13 @@ record SecondOpinion(String sender, InetAddress address, Optional<String> holder
     return frame(BROADCAST, sender, address, BROADCAST);
   }
 
-  byte[] response(String responder, String holdingCard) {
-    return frame(sender, responder, address, holdingCard);
+  byte[] response(String responder, String holderMac) {
+    return frame(sender, responder, address, holderMac);
   }
 
   private static byte[] frame(String to, String from, InetAddress address, String holder) {
-    return ByteBuffer.allocate(FRAME_BYTES).put(CARD.parseHex(to)).put(CARD.parseHex(from))
-        .putShort(NeighbourSocket.Frames.EXPERIMENTAL.etherType()).putInt(MAGIC).put(CARD.parseHex(holder))
+    return ByteBuffer.allocate(FRAME_BYTES).put(MAC_FORMAT.parseHex(to)).put(MAC_FORMAT.parseHex(from))
+        .putShort(NeighbourSocket.Frames.EXPERIMENTAL.etherType()).putInt(MAGIC).put(MAC_FORMAT.parseHex(holder))
         .put((byte) address.getAddress().length).put(address.getAddress()).array();
   }
 
@@ -47,9 +47,10 @@ record SecondOpinion(String sender, InetAddress address, Optional<String> holder
     }
     int start = LENGTH_OFFSET + 1;
     try {
-      return Optional.of(new SecondOpinion(CARD.formatHex(frame, CARD_BYTES, 2 * CARD_BYTES),
+      return Optional.of(new SecondOpinion(MAC_FORMAT.formatHex(frame, MAC_BYTES, 2 * MAC_BYTES),
           InetAddress.getByAddress(Arrays.copyOfRange(frame, start, start + Byte.toUnsignedInt(frame[LENGTH_OFFSET]))),
-          Optional.of(CARD.formatHex(frame, HOLDER_OFFSET, LENGTH_OFFSET)).filter(card -> !card.equals(BROADCAST))));
+          Optional.of(MAC_FORMAT.formatHex(frame, HOLDER_OFFSET, LENGTH_OFFSET))
+          .filter(mac -> !mac.equals(BROADCAST))));
     } catch (UnknownHostException wrongLength) {
       return Optional.empty();
     }

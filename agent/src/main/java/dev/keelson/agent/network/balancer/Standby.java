@@ -14,16 +14,16 @@ final class Standby {
   /** The number of consecutive unanswered probes before standing in, per place in the line of succession. */
   static final int MISSES = 6;
   /** If two nodes stand in at the same time, the second yields at once, and the first waits for so many replies. */
-  static final int REPLIES_OF_RIVAL = 4;
+  static final int RIVAL_REPLIES_MAX = 4;
 
   private Optional<String> holder = Optional.empty();
-  private Optional<String> replied = Optional.empty();
-  private Optional<String> vouched = Optional.empty();
-  private boolean heardDirectly;
-  private boolean asked;
+  private Optional<String> replyMac = Optional.empty();
+  private Optional<String> vouchedMac = Optional.empty();
+  private boolean gotDirectReply;
+  private boolean probePending;
   private int misses;
   private int rivalReplies;
-  private int missesOfRival;
+  private int rivalMisses;
   private boolean active;
   private boolean ownerUnreachable;
 
@@ -31,48 +31,48 @@ final class Standby {
     ownerUnreachable = unreachable;
   }
 
-  void asked() {
-    asked = true;
+  void probeSent() {
+    probePending = true;
   }
 
   /** Records a reply from another node's MAC address. */
-  void replied(String card) {
-    if (replied.isEmpty() || holder.equals(Optional.of(card))) {
-      replied = Optional.of(card);
+  void onReply(String mac) {
+    if (replyMac.isEmpty() || holder.equals(Optional.of(mac))) {
+      replyMac = Optional.of(mac);
     }
   }
 
   /** Records that another successor gets replies from this MAC address. */
-  void vouched(String card) {
-    vouched = Optional.of(card);
+  void onVouch(String mac) {
+    vouchedMac = Optional.of(mac);
   }
 
   /**
-   * Whether {@link #judge} needs to know if this node receives anything. That begins one probe before it would stand
+   * Whether {@link #evaluate} needs to know if this node receives anything. That begins one probe before it would stand
    * in, so the last miss never dates from a time in which it received nothing.
    */
-  boolean dependsOnHearing(int place) {
-    return replied.isEmpty() && vouched.isEmpty() && misses + 1 >= MISSES * place - 1;
+  boolean needsIsolationCheck(int rank) {
+    return replyMac.isEmpty() && vouchedMac.isEmpty() && misses + 1 >= MISSES * rank - 1;
   }
 
   /**
    * Judges the last probe. Returns whether {@link #isActive} has changed.
    *
-   * @param place 1 for the owner's first successor
-   * @param ownCard this node's MAC address; breaks the tie if two nodes believe that they are first, because one has an
+   * @param rank 1 for the owner's first successor
+   * @param ownMac this node's MAC address; breaks the tie if two nodes believe that they are first, because one has an
    *     outdated view
-   * @param deaf whether this node receives from no machine
+   * @param isolated whether this node receives from no machine
    */
-  boolean judge(int place, String ownCard, boolean deaf) {
+  boolean evaluate(int rank, String ownMac, boolean isolated) {
     boolean before = active;
-    heardDirectly = replied.isPresent();
-    replied = replied.or(() -> vouched);
-    if (replied.isPresent()) {
+    gotDirectReply = replyMac.isPresent();
+    replyMac = replyMac.or(() -> vouchedMac);
+    if (replyMac.isPresent()) {
       rivalReplies++;
-      missesOfRival = 0;
-      int patience = ownCard.compareTo(replied.get()) < 0 ? 3 * REPLIES_OF_RIVAL : REPLIES_OF_RIVAL;
-      if (!active || place > 1 || holder.isEmpty() || replied.equals(holder) || rivalReplies >= patience) {
-        holder = replied;
+      rivalMisses = 0;
+      int repliesToYield = ownMac.compareTo(replyMac.get()) < 0 ? 3 * RIVAL_REPLIES_MAX : RIVAL_REPLIES_MAX;
+      if (!active || rank > 1 || holder.isEmpty() || replyMac.equals(holder) || rivalReplies >= repliesToYield) {
+        holder = replyMac;
         active = false;
         misses = 0;
         rivalReplies = 0;
@@ -80,18 +80,18 @@ final class Standby {
     } else if (!expectsReplies()) {
       active = false;
       misses = 0;
-    } else if (deaf) {
+    } else if (isolated) {
       active = false;
       misses = 1;
-    } else if (asked) {
-      if (++missesOfRival >= MISSES) { // not earlier, or both would keep the address for as long as packets are lost
+    } else if (probePending) {
+      if (++rivalMisses >= MISSES) { // not earlier, or both would keep the address for as long as packets are lost
         rivalReplies = 0;
       }
-      active = active || ++misses >= MISSES * place;
+      active = active || ++misses >= MISSES * rank;
     }
-    asked = false;
-    replied = Optional.empty();
-    vouched = Optional.empty();
+    probePending = false;
+    replyMac = Optional.empty();
+    vouchedMac = Optional.empty();
     return active != before;
   }
 
@@ -110,12 +110,12 @@ final class Standby {
   }
 
   boolean needsSecondOpinion() {
-    return expectsReplies() && !heardDirectly;
+    return expectsReplies() && !gotDirectReply;
   }
 
   /** Returns the holder if this node got its reply directly. Relayed reports could keep a dead holder alive. */
   Optional<String> witnessedHolder() {
-    return heardDirectly ? holder() : Optional.empty();
+    return gotDirectReply ? holder() : Optional.empty();
   }
 
   /** Returns the MAC address that answered the last probe, or for which another node has vouched. */

@@ -22,7 +22,7 @@ public final class VirtualAddressCheck {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int DISCARD_PORT = 9;
   /** A machine on the same link answers ARP within milliseconds. */
-  private static final Duration ANSWER_MAX = Duration.ofMillis(300);
+  private static final Duration ARP_TIMEOUT = Duration.ofMillis(300);
 
   private VirtualAddressCheck() {}
 
@@ -35,11 +35,11 @@ public final class VirtualAddressCheck {
   public static void checkUnused(String address, String own) {
     try {
       var device = checkNetwork(address, own);
-      var user = user(address, device);
-      if (user.isPresent()) {
-        throw inUse(address, user.get());
+      var holder = findHolder(address, device);
+      if (holder.isPresent()) {
+        throw inUse(address, holder.get());
       }
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interruption) {
       throw interrupted(address);
     }
   }
@@ -57,10 +57,10 @@ public final class VirtualAddressCheck {
   /** Returns the name of the interface that would get the address. */
   static String checkNetwork(String address, String own) {
     try {
-      return checkNetwork(address, own, JSON.readTree(Tools.HERE.run("ip", "-j", "addr", "show")));
+      return checkNetwork(address, own, JSON.readTree(Tools.HOST.run("ip", "-j", "addr", "show")));
     } catch (IOException failed) {
       throw error(address, "needs the program ip (" + failed.getMessage() + "): install iproute2");
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interruption) {
       throw interrupted(address);
     }
   }
@@ -109,18 +109,18 @@ public final class VirtualAddressCheck {
   }
 
   /** Returns the MAC address of another machine that has the address. A datagram makes the kernel resolve it. */
-  static Optional<String> user(String address, String device) throws InterruptedException {
+  static Optional<String> findHolder(String address, String device) throws InterruptedException {
     try (var socket = new DatagramSocket()) {
-      Tools.HERE.run("ip", "neigh", "flush", "to", address, "dev", device);
+      Tools.HOST.run("ip", "neigh", "flush", "to", address, "dev", device);
       socket.send(new DatagramPacket(new byte[0], 0, IpSyntax.parse(address).orElseThrow(), DISCARD_PORT));
-      return Wait.atMost(ANSWER_MAX).untilPresent(() -> neighbour(address, device));
+      return Wait.atMost(ARP_TIMEOUT).untilPresent(() -> neighbour(address, device));
     } catch (IOException failed) {
       throw error(address, "cannot be checked (" + failed.getMessage() + "): run the command as root");
     }
   }
 
   private static Optional<String> neighbour(String address, String device) throws IOException, InterruptedException {
-    return JSON.readTree(Tools.HERE.run("ip", "-j", "neigh", "show", "to", address, "dev", device)).valueStream()
+    return JSON.readTree(Tools.HOST.run("ip", "-j", "neigh", "show", "to", address, "dev", device)).valueStream()
         .filter(entry -> entry.has("lladdr")).map(entry -> entry.path("lladdr").asText()).findFirst();
   }
 

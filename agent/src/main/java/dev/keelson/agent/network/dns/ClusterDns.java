@@ -31,23 +31,23 @@ public final class ClusterDns implements AutoCloseable {
   private static final int CONNECTIONS_MAX = 1_000;
 
   /** RFC 7766 wants connections kept for a few seconds. */
-  private static final Duration IDLE = Duration.ofSeconds(10);
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
   /** Applies to busy connections too: their clients reconnect, and others may be waiting for a slot. */
-  private static final Duration CONNECTION_MAX = Duration.ofMinutes(1);
+  private static final Duration CONNECTION_LIFETIME = Duration.ofMinutes(1);
 
   /** How often a server that waits for its records checks that its predecessor still has the port. */
   private static final Duration PREDECESSOR_PERIOD = Duration.ofSeconds(1);
 
   /** Shorter than the time after which a successor kills this process. */
-  private static final Duration DRAIN_MAX = Duration.ofMillis(700);
+  private static final Duration DRAIN_TIMEOUT = Duration.ofMillis(700);
 
   private final Responder responder;
   private final ServiceRecords records;
-  private final Ports ports;
+  private final DnsSockets ports;
   private final DatagramServer datagrams;
 
-  private ClusterDns(Responder responder, Ports ports, ServiceRecords records) throws IOException {
+  private ClusterDns(Responder responder, DnsSockets ports, ServiceRecords records) throws IOException {
     this.responder = responder;
     this.ports = ports;
     this.records = records;
@@ -68,9 +68,9 @@ public final class ClusterDns implements AutoCloseable {
     var records = new ServiceRecords();
     var responder = new Responder(new Zone(domain, address.getAddress(), records),
         new Upstreams(upstreams, clock, random), random);
-    Threads.startPlatform("dns records", () -> follow(feed, records));
+    Threads.startPlatform("dns records", () -> applyFeed(feed, records));
     warmUp(responder, domain);
-    while (!records.isComplete() && Ports.isTaken(address)) {
+    while (!records.isComplete() && DnsSockets.isTaken(address)) {
       try {
         records.complete().get(PREDECESSOR_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
       } catch (TimeoutException waiting) {
@@ -79,21 +79,21 @@ public final class ClusterDns implements AutoCloseable {
         throw new IOException("the agent has exited before it sent all services", ended);
       }
     }
-    var dns = new ClusterDns(responder, Ports.open(address), records);
-    new Acceptor(dns.ports.connections(), CONNECTIONS_MAX, Acceptor.within(CONNECTION_MAX, dns::serve))
+    var dns = new ClusterDns(responder, DnsSockets.open(address), records);
+    new Acceptor(dns.ports.connections(), CONNECTIONS_MAX, Acceptor.withTimeout(CONNECTION_LIFETIME, dns::serve))
         .start("dns connections");
     return dns;
   }
 
   /** Answers a query to load the classes, which on a busy node takes longer than clients wait. */
   private static void warmUp(Responder responder, String domain) throws IOException {
-    if (responder.read(DnsProbe.question(domain)) instanceof Responder.Read.Valid(var question)
-        && !question.needsUpstream()) {
-      var _ = responder.answer(question, true);
+    if (responder.parse(DnsProbe.queryBytes(domain)) instanceof Responder.ParseResult.Valid(var query)
+        && !query.needsUpstream()) {
+      var _ = responder.answer(query, true);
     }
   }
 
-  private static void follow(InputStream feed, ServiceRecords records) {
+  private static void applyFeed(InputStream feed, ServiceRecords records) {
     var changes = new DataInputStream(new BufferedInputStream(feed));
     try {
       while (true) {
@@ -117,23 +117,24 @@ public final class ClusterDns implements AutoCloseable {
   }
 
   private void serve(Socket connection) throws IOException {
-    connection.setSoTimeout((int) IDLE.toMillis());
+    connection.setSoTimeout((int) IDLE_TIMEOUT.toMillis());
     var input = connection.getInputStream();
     for (var wire = Framing.read(input); wire.isPresent(); wire = Framing.read(input)) {
-      switch (responder.read(wire.get())) {
-        case Responder.Read.NotAQuery _ -> {
+      switch (responder.parse(wire.get())) {
+        case Responder.ParseResult.NotAQuery _ -> {
           return;
         }
-        case Responder.Read.Invalid(var answer) -> Framing.write(connection.getOutputStream(), answer.toWire());
-        case Responder.Read.Valid(var question) ->
-            Framing.write(connection.getOutputStream(), responder.answer(question, false));
+        case Responder.ParseResult.Invalid(var response) -> Framing.write(connection.getOutputStream(),
+            response.toWire());
+        case Responder.ParseResult.Valid(var query) ->
+            Framing.write(connection.getOutputStream(), responder.answer(query, false));
       }
     }
   }
 
   @Override
   public void close() throws IOException {
-    datagrams.drain(DRAIN_MAX);
+    datagrams.drain(DRAIN_TIMEOUT);
     ports.close();
   }
 }

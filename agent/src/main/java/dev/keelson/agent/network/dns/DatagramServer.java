@@ -48,7 +48,7 @@ final class DatagramServer {
     try (channel; selector) {
       while (channel.isOpen()) {
         boolean isLast = draining && forwardingSlots.availablePermits() == WAITING_MAX;
-        if (!answerNext(buffer)) {
+        if (!serveNext(buffer)) {
           if (isLast) {
             return;
           }
@@ -61,14 +61,14 @@ final class DatagramServer {
   }
 
   /** Returns false if no query was queued. */
-  private boolean answerNext(byte[] buffer) {
+  private boolean serveNext(byte[] buffer) {
     try {
       var received = ByteBuffer.wrap(buffer);
       var client = channel.receive(received);
       if (client == null) {
         return false;
       }
-      answer(Arrays.copyOf(buffer, received.position()), client);
+      respond(Arrays.copyOf(buffer, received.position()), client);
     } catch (IOException | RuntimeException broken) {
       // A client that has gone is reported here, too. Any pod can cause this, so it is no warning.
       LOG.debug("Failed to handle a DNS query over UDP: {}", broken.getMessage());
@@ -76,26 +76,26 @@ final class DatagramServer {
     return true;
   }
 
-  private void answer(byte[] wire, SocketAddress client) throws IOException {
-    switch (responder.read(wire)) {
-      case Responder.Read.NotAQuery _ -> { }
-      case Responder.Read.Invalid(var answer) -> send(answer.toWire(), client);
-      case Responder.Read.Valid(var question) when !question.needsUpstream() ->
-          send(responder.answer(question, true), client);
-      case Responder.Read.Valid(var question) ->
-          inTheBackground(() -> send(responder.answer(question, true), client));
+  private void respond(byte[] wire, SocketAddress client) throws IOException {
+    switch (responder.parse(wire)) {
+      case Responder.ParseResult.NotAQuery _ -> { }
+      case Responder.ParseResult.Invalid(var response) -> send(response.toWire(), client);
+      case Responder.ParseResult.Valid(var query) when !query.needsUpstream() ->
+          send(responder.answer(query, true), client);
+      case Responder.ParseResult.Valid(var query) ->
+          inTheBackground(() -> send(responder.answer(query, true), client));
     }
   }
 
-  private void send(byte[] answer, SocketAddress client) throws IOException {
-    channel.send(ByteBuffer.wrap(answer), client);
+  private void send(byte[] response, SocketAddress client) throws IOException {
+    channel.send(ByteBuffer.wrap(response), client);
   }
 
-  private interface Waiting {
+  private interface ForwardTask {
     void run() throws IOException;
   }
 
-  private void inTheBackground(Waiting work) {
+  private void inTheBackground(ForwardTask work) {
     if (!forwardingSlots.tryAcquire()) {
       return;
     }
@@ -119,7 +119,7 @@ final class DatagramServer {
     selector.wakeup();
     try {
       var _ = receiver.join(limit);
-    } catch (InterruptedException hurried) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
     channel.close();

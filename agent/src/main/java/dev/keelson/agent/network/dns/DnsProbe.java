@@ -22,7 +22,7 @@ public final class DnsProbe {
   /** Sends one query, and throws unless cluster DNS responds in time. */
   public static void query(DatagramSocket socket, InetSocketAddress server, String domain, Duration timeout)
       throws IOException {
-    var wire = question(domain);
+    var wire = queryBytes(domain);
     socket.connect(server);
     socket.setSoTimeout((int) timeout.toMillis());
     socket.send(new DatagramPacket(wire, wire.length));
@@ -34,7 +34,7 @@ public final class DnsProbe {
     }
   }
 
-  static byte[] question(String domain) throws IOException {
+  static byte[] queryBytes(String domain) throws IOException {
     var query = new Message(1);
     query.addRecord(Record.newRecord(Name.fromString("dns-version." + domain, Name.root), Type.TXT, DClass.IN),
         Section.QUESTION);

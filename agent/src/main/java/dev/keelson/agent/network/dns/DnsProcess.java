@@ -3,7 +3,7 @@ package dev.keelson.agent.network.dns;
 import dev.keelson.agent.linux.systemd.Scopes;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.network.address.Network;
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.agent.node.readiness.PartHealth;
 import dev.keelson.base.time.Backoff;
 import dev.keelson.base.worker.Next;
@@ -41,7 +41,7 @@ public final class DnsProcess implements AutoCloseable {
   private final DnsSettings settings;
   private final Class<?> main;
   private final Path handover;
-  private final ServiceBook services;
+  private final ServiceCache services;
   private final PartHealth health;
   private final CompletableFuture<Void> listening = new CompletableFuture<>();
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
@@ -51,7 +51,7 @@ public final class DnsProcess implements AutoCloseable {
   /** The number of exits since a server last started listening. Only the worker uses it. */
   private int exits;
 
-  private DnsProcess(DnsSettings settings, Class<?> main, Path handover, ServiceBook services, PartHealth health) {
+  private DnsProcess(DnsSettings settings, Class<?> main, Path handover, ServiceCache services, PartHealth health) {
     this.main = main;
     this.settings = settings;
     this.handover = handover;
@@ -66,7 +66,7 @@ public final class DnsProcess implements AutoCloseable {
    * @param handover the Unix socket by which a server tells its predecessor to exit
    * @param services the services; the caller closes them
    */
-  public static DnsProcess start(DnsSettings settings, Class<?> main, Path handover, ServiceBook services,
+  public static DnsProcess start(DnsSettings settings, Class<?> main, Path handover, ServiceCache services,
       PartHealth health) {
     var dns = new DnsProcess(settings, main, handover, services, health);
     dns.supervisor.start();
@@ -104,12 +104,12 @@ public final class DnsProcess implements AutoCloseable {
     if (Thread.currentThread().isInterrupted()) { // close() may have missed this feeder.
       writing.interrupt();
     }
-    boolean answered = false;
+    boolean hasListened = false;
     var lastLine = "";
     try (var output = process.inputReader()) {
       for (var line = output.readLine(); line != null; line = output.readLine()) {
         if (line.equals(DnsProgram.LISTENING)) {
-          answered = true;
+          hasListened = true;
           exits = 0;
           health.working();
           listening.complete(null);
@@ -126,7 +126,7 @@ public final class DnsProcess implements AutoCloseable {
     if (Thread.currentThread().isInterrupted()) {
       return;
     }
-    if (!answered) {
+    if (!hasListened) {
       throw new IOException(exit);
     }
     LOG.warn("Restarting DNS because {}", exit);
@@ -145,7 +145,7 @@ public final class DnsProcess implements AutoCloseable {
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     var words = Stream.of(List.of("env", "CLASSPATH=" + System.getProperty("java.class.path"), "setsid", java),
         JAVA_OPTIONS, List.of(main.getName()), DnsProgram.arguments(settings, handover)).flatMap(List::stream).toList();
-    return Scopes.around("dns", words).toArray(String[]::new);
+    return Scopes.wrap("dns", words).toArray(String[]::new);
   }
 
   /** Terminates the server, and returns when no other will be started. */

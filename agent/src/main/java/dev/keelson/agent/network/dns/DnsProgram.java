@@ -44,7 +44,7 @@ public final class DnsProgram {
     var handover = Path.of(args[0]);
     var predecessors = DnsRemoval.servers(main, handover);
     var settings = new DnsSettings(new InetSocketAddress(InetAddress.ofLiteral(args[2]), Integer.parseInt(args[3])),
-        args[1], NodeResolvers.of(args[4]), Tools.HERE);
+        args[1], NodeResolvers.of(args[4]), Tools.HOST);
     try (var dns = ClusterDns.start(settings.address(), settings.domain(), new UpstreamServers(settings, clock),
             System.in, clock, new SecureRandom());
         var successor = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {

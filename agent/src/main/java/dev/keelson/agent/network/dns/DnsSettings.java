@@ -18,6 +18,6 @@ public record DnsSettings(InetSocketAddress address, String domain, NodeResolver
   /** Returns the settings for this machine. The service proxy redirects queries to the server's port. */
   public static DnsSettings of(String address, String domain, NodeResolvers resolvers) {
     return new DnsSettings(new InetSocketAddress(InetAddress.ofLiteral(address), KubeletNodes.DNS_PORT), domain,
-        resolvers, Tools.HERE);
+        resolvers, Tools.HOST);
   }
 }

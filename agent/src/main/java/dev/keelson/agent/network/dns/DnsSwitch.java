@@ -1,6 +1,6 @@
 package dev.keelson.agent.network.dns;
 
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.agent.node.readiness.PartHealth;
 import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
@@ -24,7 +24,7 @@ public final class DnsSwitch implements AutoCloseable {
   private final Class<?> main;
   private final Path handover;
   private final Path marker;
-  private final ServiceBook services;
+  private final ServiceCache services;
   private final PartHealth health;
   private final Worker changes = Workers.SYSTEM.named("dns").build();
   private final CompletableFuture<Void> listening = new CompletableFuture<>();
@@ -39,7 +39,7 @@ public final class DnsSwitch implements AutoCloseable {
    * @param marker a file that exists while DNS is disabled, because the next agent decides before an API server has
    *     answered
    */
-  public DnsSwitch(DnsSettings settings, Class<?> main, Path handover, Path marker, ServiceBook services,
+  public DnsSwitch(DnsSettings settings, Class<?> main, Path handover, Path marker, ServiceCache services,
       PartHealth health) {
     this.settings = settings;
     this.main = main;
@@ -82,7 +82,7 @@ public final class DnsSwitch implements AutoCloseable {
       applied = Optional.of(on);
     } catch (IOException | RuntimeException failed) {
       LOG.warn("Failed to turn cluster DNS {}; will retry: {}", on ? "on" : "off", failed.toString());
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }

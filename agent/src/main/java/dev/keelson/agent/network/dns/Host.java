@@ -39,7 +39,7 @@ record Host(String name, InetAddress address, List<Port> ports) {
       return new Port(name.toLowerCase(Locale.ROOT), Protocols.lowerCase(protocol), number);
     }
 
-    boolean is(String otherName, String otherProtocol) {
+    boolean matches(String otherName, String otherProtocol) {
       return name.equals(otherName) && protocol.equals(otherProtocol);
     }
   }

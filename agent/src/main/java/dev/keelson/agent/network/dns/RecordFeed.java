@@ -1,6 +1,6 @@
 package dev.keelson.agent.network.dns;
 
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.orchestrator.object.ObjectKey;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -27,7 +27,7 @@ public final class RecordFeed {
   private RecordFeed() {}
 
   /** Writes until the thread is interrupted or the reader is gone, and then closes the stream. */
-  public static void write(ServiceBook services, OutputStream stream) {
+  public static void write(ServiceCache services, OutputStream stream) {
     Set<ObjectKey> due = ConcurrentHashMap.newKeySet();
     var changed = new Semaphore(0);
     var unsubscribe = services.listen(key -> {
@@ -44,7 +44,7 @@ public final class RecordFeed {
         changed.drainPermits();
         writeAll(services, due, out);
       }
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (IOException | ExecutionException gone) {
       // The server has exited. DnsProcess reports that.
@@ -53,7 +53,7 @@ public final class RecordFeed {
     }
   }
 
-  private static void writeAll(ServiceBook services, Set<ObjectKey> due, DataOutputStream out) throws IOException {
+  private static void writeAll(ServiceCache services, Set<ObjectKey> due, DataOutputStream out) throws IOException {
     for (var key : List.copyOf(due)) {
       due.remove(key); // before it is read, so that a later change is written too
       var names = services.service(key).map(service -> ServiceNames.of(service, services.slices(key)));

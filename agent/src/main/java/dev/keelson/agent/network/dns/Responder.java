@@ -22,7 +22,7 @@ import org.xbill.DNS.Type;
 final class Responder {
   private static final Logger LOG = LoggerFactory.getLogger(Responder.class);
   /** The UDP size limit without EDNS (RFC 1035), and the largest that avoids fragmentation (DNS flag day). */
-  private static final int DATAGRAM_USUAL = 512;
+  private static final int DATAGRAM_DEFAULT = 512;
   private static final int DATAGRAM_MAX = 1_232;
 
   private static final int HEADER_BYTES = 12;
@@ -41,10 +41,10 @@ final class Responder {
   }
 
   /** A parsed query, with the result of its lookup in the cluster's zone. */
-  record Question(Message message, Record record, Answer answer) {
+  record ParsedQuery(Message message, Record record, ZoneResult answer) {
     /** Whether the query may need an upstream server. */
     boolean needsUpstream() {
-      return answer instanceof Answer.Foreign || answer instanceof Answer.Alias;
+      return answer instanceof ZoneResult.OutsideZone || answer instanceof ZoneResult.Alias;
     }
 
     Upstreams.Dnssec dnssec() {
@@ -52,62 +52,62 @@ final class Responder {
     }
   }
 
-  sealed interface Read {
-    record Valid(Question question) implements Read {}
+  sealed interface ParseResult {
+    record Valid(ParsedQuery question) implements ParseResult {}
 
     /** An invalid or unsupported query, with its error response. */
-    record Invalid(Message answer) implements Read {}
+    record Invalid(Message answer) implements ParseResult {}
 
     /** Not a query. It gets no response, or two servers could send messages to each other forever. */
-    record NotAQuery() implements Read {}
+    record NotAQuery() implements ParseResult {}
   }
 
-  Read read(byte[] wire) {
+  ParseResult parse(byte[] wire) {
     if (wire.length < HEADER_BYTES || (wire[2] & 0x80) != 0) {
-      return new Read.NotAQuery();
+      return new ParseResult.NotAQuery();
     }
     Message message;
     try {
       message = new Message(wire);
     } catch (IOException | RuntimeException _) {
-      return new Read.Invalid(bare(wire, Rcode.FORMERR));
+      return new ParseResult.Invalid(errorResponse(wire, Rcode.FORMERR));
     }
     var question = Optional.ofNullable(message.getQuestion());
     if (message.getHeader().getOpcode() != Opcode.QUERY) {
-      return new Read.Invalid(bare(wire, Rcode.NOTIMP));
+      return new ParseResult.Invalid(errorResponse(wire, Rcode.NOTIMP));
     }
     if (message.getHeader().getCount(Section.QUESTION) != 1 || question.isEmpty()) {
-      return new Read.Invalid(bare(wire, Rcode.FORMERR));
+      return new ParseResult.Invalid(errorResponse(wire, Rcode.FORMERR));
     }
     if (question.get().getDClass() != DClass.IN) {
-      return new Read.Invalid(bare(wire, Rcode.REFUSED));
+      return new ParseResult.Invalid(errorResponse(wire, Rcode.REFUSED));
     }
-    return new Read.Valid(new Question(message, question.get(),
+    return new ParseResult.Valid(new ParsedQuery(message, question.get(),
         zone.find(question.get().getName(), question.get().getType())));
   }
 
   /** Builds an error response that contains only the query's ID and the code. */
-  private static Message bare(byte[] wire, int code) {
+  private static Message errorResponse(byte[] wire, int code) {
     var message = new Message(((wire[0] & 0xff) << 8) | (wire[1] & 0xff));
     message.getHeader().setFlag(Flags.QR);
     message.getHeader().setRcode(code);
     return message;
   }
 
-  /** Builds the response. Blocks if {@link Question#needsUpstream}. */
-  byte[] answer(Question question, boolean datagram) {
+  /** Builds the response. Blocks if {@link ParsedQuery#needsUpstream}. */
+  byte[] answer(ParsedQuery question, boolean datagram) {
     int offered = Optional.ofNullable(question.message().getOPT()).map(OPTRecord::getPayloadSize).orElse(0);
-    int sizeMax = datagram ? Math.clamp(offered, DATAGRAM_USUAL, DATAGRAM_MAX) : Message.MAXLENGTH;
+    int sizeMax = datagram ? Math.clamp(offered, DATAGRAM_DEFAULT, DATAGRAM_MAX) : Message.MAXLENGTH;
     try {
       return Truncation.toWire(reply(question, question.answer()), sizeMax);
     } catch (RuntimeException failed) {
       // Any pod can repeat such a query, so it is no warning.
       LOG.debug("DNS query for {} failed", question.record().getName(), failed);
-      return reply(question, new Answer.Failed()).toWire();
+      return reply(question, new ZoneResult.Failed()).toWire();
     }
   }
 
-  private Message reply(Question question, Answer answer) {
+  private Message reply(ParsedQuery question, ZoneResult answer) {
     var reply = new Message(question.message().getHeader().getID());
     reply.getHeader().setFlag(Flags.QR);
     reply.getHeader().setFlag(Flags.RA);
@@ -123,27 +123,27 @@ final class Responder {
     return reply;
   }
 
-  private void fill(Message reply, Question question, Answer answer) {
+  private void fill(Message reply, ParsedQuery question, ZoneResult answer) {
     switch (answer) {
-      case Answer.Known known -> {
+      case ZoneResult.Known known -> {
         reply.getHeader().setFlag(Flags.AA);
         shuffled(known.records()).forEach(record -> reply.addRecord(record, Section.ANSWER));
         known.additional().forEach(record -> reply.addRecord(record, Section.ADDITIONAL));
         if (known.records().isEmpty()) {
-          reply.addRecord(zone.authority(), Section.AUTHORITY);
+          reply.addRecord(zone.soaRecord(), Section.AUTHORITY);
         }
       }
-      case Answer.Missing _ -> {
+      case ZoneResult.Missing _ -> {
         reply.getHeader().setFlag(Flags.AA);
         reply.getHeader().setRcode(Rcode.NXDOMAIN);
-        reply.addRecord(zone.authority(), Section.AUTHORITY);
+        reply.addRecord(zone.soaRecord(), Section.AUTHORITY);
       }
-      case Answer.Alias alias -> {
+      case ZoneResult.Alias alias -> {
         reply.getHeader().setFlag(Flags.AA);
-        follow(reply, question, alias);
+        followAliases(reply, question, alias);
       }
-      case Answer.Foreign _ -> forward(reply, question);
-      case Answer.Failed _ -> reply.getHeader().setRcode(Rcode.SERVFAIL);
+      case ZoneResult.OutsideZone _ -> forward(reply, question);
+      case ZoneResult.Failed _ -> reply.getHeader().setRcode(Rcode.SERVFAIL);
     }
   }
 
@@ -157,29 +157,29 @@ final class Responder {
     return shuffled;
   }
 
-  private void follow(Message reply, Question question, Answer.Alias first) {
+  private void followAliases(Message reply, ParsedQuery question, ZoneResult.Alias first) {
     int type = question.record().getType();
-    Answer answer = first;
-    for (int i = 0; i < ALIASES_MAX && answer instanceof Answer.Alias(var record, var target); i++) {
+    ZoneResult answer = first;
+    for (int i = 0; i < ALIASES_MAX && answer instanceof ZoneResult.Alias(var record, var target); i++) {
       reply.addRecord(record, Section.ANSWER);
       if (type == Type.CNAME) {
         return;
       }
       answer = zone.find(target, type);
-      if (answer instanceof Answer.Foreign) {
-        pass(reply, upstreams.ask(Record.newRecord(target, type, DClass.IN), question.dnssec()));
+      if (answer instanceof ZoneResult.OutsideZone) {
+        copyUpstream(reply, upstreams.forward(Record.newRecord(target, type, DClass.IN), question.dnssec()));
       }
     }
-    if (answer instanceof Answer.Known known) {
+    if (answer instanceof ZoneResult.Known known) {
       known.records().forEach(record -> reply.addRecord(record, Section.ANSWER));
-    } else if (answer instanceof Answer.Failed) {
+    } else if (answer instanceof ZoneResult.Failed) {
       reply.getHeader().setRcode(Rcode.SERVFAIL);
     }
   }
 
-  private void forward(Message reply, Question question) {
-    var upstream = upstreams.ask(question.record(), question.dnssec());
-    pass(reply, upstream);
+  private void forward(Message reply, ParsedQuery question) {
+    var upstream = upstreams.forward(question.record(), question.dnssec());
+    copyUpstream(reply, upstream);
     // Only clients that know the flag get it (RFC 6840).
     if (upstream.isPresent() && upstream.get().getHeader().getFlag(Flags.AD)
         && (question.dnssec().wanted() || question.message().getHeader().getFlag(Flags.AD))) {
@@ -187,7 +187,7 @@ final class Responder {
     }
   }
 
-  private static void pass(Message reply, Optional<Message> upstream) {
+  private static void copyUpstream(Message reply, Optional<Message> upstream) {
     if (upstream.isEmpty()) {
       reply.getHeader().setRcode(Rcode.SERVFAIL);
       return;

@@ -13,7 +13,7 @@ import java.util.concurrent.Future;
 /** Indexes services by name, and names by address. The thread "dns records" writes; any thread may read. */
 final class ServiceRecords {
   private final Map<String, Map<String, ServiceNames>> services = new ConcurrentHashMap<>();
-  private final Map<InetAddress, Set<String>> owners = new ConcurrentHashMap<>();
+  private final Map<InetAddress, Set<String>> namesByAddress = new ConcurrentHashMap<>();
   private final CompletableFuture<Void> complete = new CompletableFuture<>();
 
   /** Completed by the writer when it has put all services that existed at its start; fails if the feed ends first. */
@@ -29,9 +29,9 @@ final class ServiceRecords {
     // In one step, because a concurrent query must not find the name missing.
     Optional.ofNullable(services.computeIfAbsent(key.namespace(), _ -> new ConcurrentHashMap<>())
         .put(key.name(), names)).ifPresent(old -> forget(key, old));
-    names.addresses().forEach(address -> own(address, key.name() + "." + key.namespace()));
+    names.addresses().forEach(address -> addName(address, key.name() + "." + key.namespace()));
     if (names.isHeadless()) {
-      names.hosts().forEach(host -> own(host.address(), host.name() + "." + key.name() + "." + key.namespace()));
+      names.hosts().forEach(host -> addName(host.address(), host.name() + "." + key.name() + "." + key.namespace()));
     }
   }
 
@@ -49,12 +49,12 @@ final class ServiceRecords {
     old.hosts().forEach(host -> removeName(host.address(), host.name() + "." + suffix));
   }
 
-  private void own(InetAddress address, String name) {
-    owners.computeIfAbsent(address, _ -> new ConcurrentSkipListSet<>()).add(name);
+  private void addName(InetAddress address, String name) {
+    namesByAddress.computeIfAbsent(address, _ -> new ConcurrentSkipListSet<>()).add(name);
   }
 
   private void removeName(InetAddress address, String name) {
-    owners.computeIfPresent(address, (_, names) -> {
+    namesByAddress.computeIfPresent(address, (_, names) -> {
       names.remove(name);
       return names.isEmpty() ? null : names;
     });
@@ -65,12 +65,12 @@ final class ServiceRecords {
   }
 
   /** Namespaces without services have no names. */
-  boolean knows(String namespace) {
+  boolean hasNamespace(String namespace) {
     return services.containsKey(namespace);
   }
 
   /** Returns an address's names, relative to the domain of services; none if it is unknown. */
-  Set<String> owners(InetAddress address) {
-    return owners.getOrDefault(address, Set.of());
+  Set<String> namesOf(InetAddress address) {
+    return namesByAddress.getOrDefault(address, Set.of());
   }
 }

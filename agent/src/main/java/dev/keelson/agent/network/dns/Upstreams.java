@@ -33,7 +33,7 @@ final class Upstreams {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /** How long a server that did not respond is tried last, so that not every query waits for its timeout. */
-  private static final Duration SILENCE = Duration.ofSeconds(10);
+  private static final Duration FAILURE_PENALTY = Duration.ofSeconds(10);
 
   private static final int DATAGRAM_MAX = 4_096;
 
@@ -69,7 +69,7 @@ final class Upstreams {
   }
 
   /** Blocks for a response; empty if no server responds. Gives up soon, because the client may have another server. */
-  Optional<Message> ask(Record question, Dnssec dnssec) {
+  Optional<Message> forward(Record question, Dnssec dnssec) {
     var current = servers.get();
     // The key includes the servers, because those of another network may know other names.
     var key = question.getType() + " " + question.getName().canonicalize() + " " + dnssec.wanted() + " "
@@ -81,11 +81,11 @@ final class Upstreams {
     silentUntil.keySet().retainAll(current);
     for (var server : order(current)) {
       try {
-        var answer = ask(server, question, dnssec);
-        cache.put(key, answer);
-        return Optional.of(answer);
+        var response = forward(server, question, dnssec);
+        cache.put(key, response);
+        return Optional.of(response);
       } catch (IOException silent) {
-        silentUntil.put(server, clock.instant().plus(SILENCE));
+        silentUntil.put(server, clock.instant().plus(FAILURE_PENALTY));
         LOG.debug("DNS query for {} to {} failed: {}", question.getName(), server, silent.getMessage());
       }
     }
@@ -100,7 +100,7 @@ final class Upstreams {
     return order.size() == 1 ? List.of(order.getFirst(), order.getFirst()) : order;
   }
 
-  private Message ask(InetSocketAddress server, Record question, Dnssec dnssec) throws IOException {
+  private Message forward(InetSocketAddress server, Record question, Dnssec dnssec) throws IOException {
     var query = Message.newQuery(question);
     query.getHeader().setID(random.nextInt(1 << 16));
     query.getHeader().setFlag(Flags.AD); // asks whether the server has validated the response (RFC 6840)
@@ -108,12 +108,12 @@ final class Upstreams {
       query.getHeader().setFlag(Flags.CD);
     }
     query.addRecord(dnssec.options(DATAGRAM_MAX), Section.ADDITIONAL);
-    var answer = byDatagram(server, query);
-    return answer.getHeader().getFlag(Flags.TC) ? byConnection(server, query) : answer;
+    var response = overUdp(server, query);
+    return response.getHeader().getFlag(Flags.TC) ? overTcp(server, query) : response;
   }
 
   /** Uses a new socket for each query, so that an attacker would have to guess its port too. */
-  private static Message byDatagram(InetSocketAddress server, Message query) throws IOException {
+  private static Message overUdp(InetSocketAddress server, Message query) throws IOException {
     try (var socket = new DatagramSocket()) {
       socket.connect(server);
       socket.setSoTimeout((int) TIMEOUT.toMillis());
@@ -125,7 +125,7 @@ final class Upstreams {
     }
   }
 
-  private static Message byConnection(InetSocketAddress server, Message query) throws IOException {
+  private static Message overTcp(InetSocketAddress server, Message query) throws IOException {
     try (var socket = new Socket()) {
       socket.connect(server, (int) TIMEOUT.toMillis());
       socket.setSoTimeout((int) TIMEOUT.toMillis());
@@ -135,10 +135,11 @@ final class Upstreams {
     }
   }
 
-  private static Message checked(Message query, Message answer) throws IOException {
-    if (answer.getHeader().getID() != query.getHeader().getID() || !query.getQuestion().equals(answer.getQuestion())) {
+  private static Message checked(Message query, Message response) throws IOException {
+    if (response.getHeader().getID() != query.getHeader().getID() || !query.getQuestion()
+        .equals(response.getQuestion())) {
       throw new IOException("the response does not match the query");
     }
-    return answer;
+    return response;
   }
 }

@@ -44,7 +44,7 @@ final class Zone {
   /** @param address this server's IP address */
   Zone(String domain, InetAddress address, ServiceRecords serviceRecords) {
     this.domain = name(domain.endsWith(".") ? domain : domain + ".");
-    this.server = below("ns.dns");
+    this.server = inZone("ns.dns");
     this.address = address;
     this.serviceRecords = serviceRecords;
   }
@@ -57,19 +57,19 @@ final class Zone {
     }
   }
 
-  private Name below(String labels) {
+  private Name inZone(String labels) {
     return name(labels + "." + domain);
   }
 
-  Answer find(Name name, int type) {
+  ZoneResult find(Name name, int type) {
     try {
       return lookUp(name, type);
     } catch (RuntimeException inexpressible) { // No query may crash the server.
-      return new Answer.Failed();
+      return new ZoneResult.Failed();
     }
   }
 
-  private Answer lookUp(Name name, int type) {
+  private ZoneResult lookUp(Name name, int type) {
     if (name.subdomain(domain)) {
       var labels = new ArrayList<String>();
       for (int i = name.labels() - domain.labels() - 1; i >= 0; i--) {
@@ -77,57 +77,57 @@ final class Zone {
       }
       return find(name, type, labels);
     }
-    return REVERSE.matcher(name.toString()).matches() ? reverse(name, type) : new Answer.Foreign();
+    return REVERSE.matcher(name.toString()).matches() ? reverse(name, type) : new ZoneResult.OutsideZone();
   }
 
   /** Returns the SOA record of a negative answer, with the time for which it may be cached. */
-  Record authority() {
+  Record soaRecord() {
     return new SOARecord(
-        domain, DClass.IN, TTL_SECONDS, server, below("hostmaster"), 1, 7200, 1800, 86400, TTL_SECONDS);
+        domain, DClass.IN, TTL_SECONDS, server, inZone("hostmaster"), 1, 7200, 1800, 86400, TTL_SECONDS);
   }
 
   /** Looks up a name by its labels below the cluster domain, from right to left. */
-  private Answer find(Name name, int type, List<String> labels) {
+  private ZoneResult find(Name name, int type, List<String> labels) {
     return switch (labels.isEmpty() ? "" : labels.getFirst()) {
       case "" -> apex(type);
       // SERVFAIL until all services are known: clients cache NXDOMAIN, but repeat a failed query.
-      case "svc" -> serviceRecords.isComplete() ? service(name, type, labels) : new Answer.Failed();
+      case "svc" -> serviceRecords.isComplete() ? service(name, type, labels) : new ZoneResult.Failed();
       case "pod" -> pod(name, type, labels);
-      case "dns-version" -> labels.size() > 1 ? new Answer.Missing()
-          : only(type, Type.TXT, new TXTRecord(name, DClass.IN, TTL_SECONDS, VERSION));
-      case "dns" -> labels.equals(List.of("dns")) ? Answer.Known.of(List.of())
-          : labels.equals(List.of("dns", "ns")) ? addresses(name, type, Stream.of(address)) : new Answer.Missing();
-      default -> new Answer.Missing();
+      case "dns-version" -> labels.size() > 1 ? new ZoneResult.Missing()
+          : ifType(type, Type.TXT, new TXTRecord(name, DClass.IN, TTL_SECONDS, VERSION));
+      case "dns" -> labels.equals(List.of("dns")) ? ZoneResult.Known.of(List.of())
+          : labels.equals(List.of("dns", "ns")) ? addresses(name, type, Stream.of(address)) : new ZoneResult.Missing();
+      default -> new ZoneResult.Missing();
     };
   }
 
-  private Answer apex(int type) {
+  private ZoneResult apex(int type) {
     return switch (type) {
-      case Type.SOA -> Answer.Known.of(List.of(authority()));
-      case Type.NS -> Answer.Known.of(List.of(new NSRecord(domain, DClass.IN, TTL_SECONDS, server)));
-      default -> Answer.Known.of(List.of());
+      case Type.SOA -> ZoneResult.Known.of(List.of(soaRecord()));
+      case Type.NS -> ZoneResult.Known.of(List.of(new NSRecord(domain, DClass.IN, TTL_SECONDS, server)));
+      default -> ZoneResult.Known.of(List.of());
     };
   }
 
-  private static Answer only(int type, int wanted, Record record) {
-    return Answer.Known.of(type == wanted || type == Type.ANY ? List.of(record) : List.of());
+  private static ZoneResult ifType(int type, int wanted, Record record) {
+    return ZoneResult.Known.of(type == wanted || type == Type.ANY ? List.of(record) : List.of());
   }
 
-  private Answer service(Name name, int type, List<String> labels) {
+  private ZoneResult service(Name name, int type, List<String> labels) {
     if (labels.size() < 3) {
-      return labels.size() == 1 || serviceRecords.knows(labels.get(1)) ? Answer.Known.of(List.of())
-          : new Answer.Missing();
+      return labels.size() == 1 || serviceRecords.hasNamespace(labels.get(1)) ? ZoneResult.Known.of(List.of())
+          : new ZoneResult.Missing();
     }
     var found = serviceRecords.find(labels.get(1), labels.get(2));
     if (found.isEmpty()) {
-      return new Answer.Missing();
+      return new ZoneResult.Missing();
     }
     var service = found.get();
     return switch (labels.size()) {
-      case 3 -> service.alias().isEmpty() ? itself(name, type, service, labels) : alias(name, service);
+      case 3 -> service.alias().isEmpty() ? serviceName(name, type, service, labels) : alias(name, service);
       case 4 -> host(name, type, service, labels);
       case 5 -> port(name, type, service, labels);
-      default -> new Answer.Missing();
+      default -> new ZoneResult.Missing();
     };
   }
 
@@ -136,96 +136,96 @@ final class Zone {
    * specification, § 2.4.1). As in CoreDNS, an SRV query returns all ports; members of a StatefulSet find each other
    * that way.
    */
-  private Answer itself(Name name, int type, ServiceNames service, List<String> labels) {
+  private ZoneResult serviceName(Name name, int type, ServiceNames service, List<String> labels) {
     var destinations = service.destinations();
     if (destinations.isEmpty()) {
-      return new Answer.Missing();
+      return new ZoneResult.Missing();
     }
     return type == Type.SRV ? ports(name, service, labels, _ -> true) : addresses(name, type, destinations.stream());
   }
 
-  private static Answer alias(Name name, ServiceNames service) {
+  private static ZoneResult alias(Name name, ServiceNames service) {
     var target = name(service.alias().endsWith(".") ? service.alias() : service.alias() + ".");
-    return new Answer.Alias(new CNAMERecord(name, DClass.IN, TTL_SECONDS, target), target);
+    return new ZoneResult.Alias(new CNAMERecord(name, DClass.IN, TTL_SECONDS, target), target);
   }
 
-  private Answer host(Name name, int type, ServiceNames service, List<String> labels) {
+  private ZoneResult host(Name name, int type, ServiceNames service, List<String> labels) {
     var label = labels.get(3);
     if (label.equals("_tcp") || label.equals("_udp") || label.equals("_sctp")) {
-      return Answer.Known.of(List.of()); // Names below it may exist.
+      return ZoneResult.Known.of(List.of()); // Names below it may exist.
     }
     var hosts = service.hosts().stream().filter(host -> host.name().equals(label)).toList();
     if (hosts.isEmpty()) {
-      return new Answer.Missing();
+      return new ZoneResult.Missing();
     }
     return type == Type.SRV ? ports(name, service.of(hosts), labels, _ -> true)
         : addresses(name, type, hosts.stream().map(Host::address).distinct());
   }
 
-  private Answer port(Name name, int type, ServiceNames service, List<String> labels) {
+  private ZoneResult port(Name name, int type, ServiceNames service, List<String> labels) {
     var port = labels.get(4);
     var protocol = labels.get(3);
     if (!port.startsWith("_") || !protocol.startsWith("_")) {
-      return new Answer.Missing();
+      return new ZoneResult.Missing();
     }
-    var found = ports(name, service, labels, each -> each.is(port.substring(1), protocol.substring(1)));
+    var found = ports(name, service, labels, each -> each.matches(port.substring(1), protocol.substring(1)));
     if (found.records().isEmpty()) {
-      return new Answer.Missing();
+      return new ZoneResult.Missing();
     }
-    return type == Type.SRV || type == Type.ANY ? found : Answer.Known.of(List.of());
+    return type == Type.SRV || type == Type.ANY ? found : ZoneResult.Known.of(List.of());
   }
 
   /** Returns SRV records that point to each host of a headless service, or otherwise to the service's name. */
-  private Answer.Known ports(Name name, ServiceNames service, List<String> labels, Predicate<Host.Port> wanted) {
+  private ZoneResult.Known ports(Name name, ServiceNames service, List<String> labels, Predicate<Host.Port> wanted) {
     var base = labels.get(2) + "." + labels.get(1) + ".svc";
     var all = service.isHeadless()
         ? service.hosts().stream()
-            .map(host -> new Place(below(host.name() + "." + base), host.ports(), List.of(host.address())))
-        : Stream.of(new Place(below(base), service.ports(), service.addresses()));
-    var places = all.filter(place -> place.ports().stream().anyMatch(wanted)).toList();
-    var targets = places.stream().flatMap(place -> place.ports().stream().filter(wanted)
+            .map(host -> new SrvHost(inZone(host.name() + "." + base), host.ports(), List.of(host.address())))
+        : Stream.of(new SrvHost(inZone(base), service.ports(), service.addresses()));
+    var srvHosts = all.filter(place -> place.ports().stream().anyMatch(wanted)).toList();
+    var targets = srvHosts.stream().flatMap(place -> place.ports().stream().filter(wanted)
         .map(port -> new Target(place.name(), port.number()))).distinct().toList();
     int weight = Math.max(1, WEIGHTS / Math.max(1, targets.size()));
-    return new Answer.Known(
+    return new ZoneResult.Known(
         targets.stream().<Record>map(target ->
             new SRVRecord(name, DClass.IN, TTL_SECONDS, 0, weight, target.port(), target.name())).toList(),
-        places.stream().flatMap(place -> place.addresses().stream().map(each -> address(place.name(), each)))
+        srvHosts.stream().flatMap(place -> place.addresses().stream().map(each -> address(place.name(), each)))
             .distinct().toList());
   }
 
-  private record Place(Name name, List<Host.Port> ports, List<InetAddress> addresses) {}
+  private record SrvHost(Name name, List<Host.Port> ports, List<InetAddress> addresses) {}
 
   private record Target(Name name, int port) {}
 
   /** Answers for {@code 10-244-1-2.NAMESPACE.pod}. The name contains the address, so no pod is looked up. */
-  private static Answer pod(Name name, int type, List<String> labels) {
+  private static ZoneResult pod(Name name, int type, List<String> labels) {
     if (labels.size() < 3) {
-      return Answer.Known.of(List.of());
+      return ZoneResult.Known.of(List.of());
     }
     var text = labels.get(2);
     var address = IpSyntax.parse(text.replace('-', text.matches("\\d+-\\d+-\\d+-\\d+") ? '.' : ':'));
     return address.isPresent() && labels.size() == 3
-        ? addresses(name, type, address.stream()) : new Answer.Missing();
+        ? addresses(name, type, address.stream()) : new ZoneResult.Missing();
   }
 
-  private Answer reverse(Name name, int type) {
+  private ZoneResult reverse(Name name, int type) {
     try {
-      var owners = serviceRecords.owners(ReverseMap.fromName(name));
-      return owners.isEmpty() ? new Answer.Foreign() : Answer.Known.of(type == Type.PTR || type == Type.ANY
+      var owners = serviceRecords.namesOf(ReverseMap.fromName(name));
+      return owners.isEmpty() ? new ZoneResult.OutsideZone() : ZoneResult.Known.of(type == Type.PTR || type == Type.ANY
           ? owners.stream().map(this::owner).<Record>map(owner ->
               new PTRRecord(name, DClass.IN, TTL_SECONDS, owner)).toList()
           : List.of());
     } catch (UnknownHostException _) {
-      return new Answer.Foreign();
+      return new ZoneResult.OutsideZone();
     }
   }
 
   private Name owner(String name) {
-    return below(name + ".svc");
+    return inZone(name + ".svc");
   }
 
-  private static Answer addresses(Name name, int type, Stream<InetAddress> addresses) {
-    return Answer.Known.of(addresses.filter(address -> type == Type.ANY
+  private static ZoneResult addresses(Name name, int type, Stream<InetAddress> addresses) {
+    return ZoneResult.Known.of(addresses.filter(address -> type == Type.ANY
         || type == (address instanceof Inet4Address ? Type.A : Type.AAAA)).map(each -> address(name, each)).toList());
   }
 

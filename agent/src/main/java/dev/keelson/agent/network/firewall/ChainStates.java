@@ -37,7 +37,7 @@ public final class ChainStates {
   public Optional<String> of(Chain chain) {
     try {
       if (netfilter == null) {
-        netfilter = tools.inside(Netfilter::open);
+        netfilter = tools.runInNamespace(Netfilter::open);
       }
       var now = netfilter.generation();
       if (!now.equals(generation)) {
@@ -45,7 +45,7 @@ public final class ChainStates {
         generation = now;
       }
       if (!cache.containsKey(chain)) {
-        cache.put(chain, netfilter.chain(chain.family(), chain.table(), chain.name()));
+        cache.put(chain, netfilter.chainFingerprint(chain.family(), chain.table(), chain.name()));
       }
       return cache.getOrDefault(chain, UNKNOWN);
     } catch (IOException failed) {
@@ -56,7 +56,7 @@ public final class ChainStates {
   /** Returns the state of a whole table of iptables-legacy. */
   public Optional<String> ofLegacy(Family family, String table) {
     try {
-      return tools.inside(() -> Netfilter.legacyTable(family == Family.IPV6, table));
+      return tools.runInNamespace(() -> Netfilter.legacyTableFingerprint(family == Family.IPV6, table));
     } catch (IOException failed) {
       return unknown(failed);
     }

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * @param chains the rules of each chain
  * @param hooks the hook of each base chain
  */
-public record RuleSet(String table, Family family, SortedMap<String, Container> containers,
+public record RuleSet(String table, Family family, SortedMap<String, NftSet> containers,
     SortedMap<String, Map<String, String>> elements, SortedMap<String, List<String>> chains,
     Map<String, String> hooks) {
   public RuleSet {

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 public final class RuleSetBuilder {
   private final String table;
   private final Family family;
-  private final SortedMap<String, Container> containers = new TreeMap<>();
+  private final SortedMap<String, NftSet> containers = new TreeMap<>();
   private final SortedMap<String, Map<String, String>> elements = new TreeMap<>();
   private final SortedMap<String, List<String>> chains = new TreeMap<>();
   private final Map<String, String> hooks = new HashMap<>();
@@ -35,7 +35,7 @@ public final class RuleSetBuilder {
     return family;
   }
 
-  public void container(String name, Container container) {
+  public void container(String name, NftSet container) {
     containers.putIfAbsent(name, container);
   }
 
@@ -57,7 +57,7 @@ public final class RuleSetBuilder {
   }
 
   /** Returns a verdict that rejects a packet. TCP gets a reset, since ICMP errors are limited to one a second. */
-  public String refusal() {
+  public String rejectVerdict() {
     return chain("refusal", () -> List.of("meta l4proto tcp reject with tcp reset", "reject"));
   }
 

@@ -27,13 +27,13 @@ import org.slf4j.LoggerFactory;
 public final class RuleSync implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RuleSync.class);
 
-  private static final Duration PAUSE = Duration.ofSeconds(2);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
   /** The consecutive failures that make the node NotReady. One failure is normal when another program flushes rules. */
   private static final int FAILURES_MAX = 3;
   /** How often {@link Work#isIntact} is called. */
-  private static final Duration WATCH = Duration.ofSeconds(2);
+  private static final Duration CHECK_PERIOD = Duration.ofSeconds(2);
   /** A round that takes longer makes the node NotReady until it ends; kube-proxy's health check has the same limit. */
-  private static final Duration OVERDUE = Duration.ofMinutes(1);
+  private static final Duration WRITE_TIMEOUT = Duration.ofMinutes(1);
 
   private final String name;
   private final Work work;
@@ -44,10 +44,10 @@ public final class RuleSync implements AutoCloseable {
   private final Worker worker;
   private final AtomicBoolean changed = new AtomicBoolean();
   private final AtomicInteger failures = new AtomicInteger();
-  private final Duration overdue;
-  private volatile boolean late;
+  private final Duration writeTimeout;
+  private volatile boolean writeTimedOut;
   private boolean damaged;
-  private Instant watched = Instant.MIN;
+  private Instant lastCheck = Instant.MIN;
   /** When all rules were last written. */
   private Instant lastResync = Instant.MIN;
   private long roundEndedNanos;
@@ -79,13 +79,13 @@ public final class RuleSync implements AutoCloseable {
    * @param resyncPeriod the time between full rewrites
    */
   public RuleSync(String name, Work work, Duration resyncPeriod, InstantSource clock, RuleReporter reporter) {
-    this(name, work, resyncPeriod, OVERDUE, clock, reporter, Workers.SYSTEM);
+    this(name, work, resyncPeriod, WRITE_TIMEOUT, clock, reporter, Workers.SYSTEM);
   }
 
-  RuleSync(String name, Work work, Duration resyncPeriod, Duration overdue, InstantSource clock, RuleReporter reporter,
-      Workers workers) {
+  RuleSync(String name, Work work, Duration resyncPeriod, Duration writeTimeout, InstantSource clock,
+      RuleReporter reporter, Workers workers) {
     this.name = name;
-    this.overdue = overdue;
+    this.writeTimeout = writeTimeout;
     this.work = work;
     this.resyncPeriod = resyncPeriod;
     this.clock = clock;
@@ -94,9 +94,9 @@ public final class RuleSync implements AutoCloseable {
     this.worker = workers.named("rules of " + name).dieOnFailure().build(this::run);
   }
 
-  /** Starts when {@code known} completes, that is, when all input for the rules is available. */
-  public void begin(CompletableFuture<?> known) {
-    var _ = known.whenComplete((_, failed) -> {
+  /** Starts when {@code inputReady} completes, that is, when all input for the rules is available. */
+  public void begin(CompletableFuture<?> inputReady) {
+    var _ = inputReady.whenComplete((_, failed) -> {
       if (failed == null) {
         lastResync = clock.instant();
         roundEndedNanos = time.monotonicNanos();
@@ -121,14 +121,14 @@ public final class RuleSync implements AutoCloseable {
 
   /** Whether rules can be written at present. */
   public boolean isWorking() {
-    return failures.get() < FAILURES_MAX && !late;
+    return failures.get() < FAILURES_MAX && !writeTimedOut;
   }
 
   private Next run() throws InterruptedException {
     try {
       if (!untilNextRound().isPositive()) {
         boolean hasChange = changed.getAndSet(false);
-        pause = round(hasChange) ? Duration.ZERO : PAUSE;
+        pause = syncOnce(hasChange) ? Duration.ZERO : RETRY_DELAY;
         if (hasChange) {
           pause = pause.plus(work.pauseAfterChange(clock.instant()));
         }
@@ -142,15 +142,16 @@ public final class RuleSync implements AutoCloseable {
   }
 
   private Duration untilNextRound() {
-    var rest = changed.get() ? pause : pause.plus(resyncPeriod.compareTo(WATCH) < 0 ? resyncPeriod : WATCH);
+    var rest = changed.get() ? pause : pause.plus(resyncPeriod.compareTo(CHECK_PERIOD) < 0 ? resyncPeriod
+        : CHECK_PERIOD);
     return rest.minusNanos(time.monotonicNanos() - roundEndedNanos);
   }
 
   /** Returns whether the round has succeeded. */
-  private boolean round(boolean hasChange) throws InterruptedException {
+  private boolean syncOnce(boolean hasChange) throws InterruptedException {
     try {
-      if (!damaged && (!hasChange || clock.instant().isAfter(watched.plus(WATCH)))) {
-        watched = clock.instant();
+      if (!damaged && (!hasChange || clock.instant().isAfter(lastCheck.plus(CHECK_PERIOD)))) {
+        lastCheck = clock.instant();
         damaged = !work.isIntact();
       }
       boolean due = damaged || !clock.instant().isBefore(lastResync.plus(resyncPeriod));
@@ -172,11 +173,13 @@ public final class RuleSync implements AutoCloseable {
   }
 
   private void write(boolean hasChange, boolean all) throws IOException, InterruptedException {
-    var round = new CompletableFuture<Boolean>().completeOnTimeout(true, overdue.toMillis(), TimeUnit.MILLISECONDS);
+    var round = new CompletableFuture<Boolean>()
+        .completeOnTimeout(true, writeTimeout.toMillis(), TimeUnit.MILLISECONDS);
     var reported = round.thenAccept(timedOut -> {
       if (timedOut) {
-        late = true;
-        reporter.health().failing("its rules were not written within " + overdue.toSeconds() + " s; check whether nft,"
+        writeTimedOut = true;
+        reporter.health()
+            .failing("its rules were not written within " + writeTimeout.toSeconds() + " s; check whether nft,"
             + " iptables or ip hangs, or the machine is overloaded");
       }
     });
@@ -190,7 +193,7 @@ public final class RuleSync implements AutoCloseable {
     } finally {
       round.complete(false);
       reported.join();
-      late = false;
+      writeTimedOut = false;
     }
   }
 

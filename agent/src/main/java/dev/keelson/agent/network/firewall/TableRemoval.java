@@ -12,11 +12,11 @@ import java.util.Set;
 /** Removes a node's nftables tables, and the empty tables and chains that iptables has created for it. */
 public final class TableRemoval {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Set<String> OWN = Set.of("keelson-balancers", "keelson-network", "keelson-policies",
+  private static final Set<String> OWN_TABLES = Set.of("keelson-balancers", "keelson-network", "keelson-policies",
       "keelson-reserved", "keelson-self-test", "keelson-services");
   /** Newer versions of the CNI plugin for host ports write this table on machines without iptables. */
   private static final String HOST_PORTS = "cni_hostport";
-  private static final Set<String> OF_IPTABLES = Set.of("ip nat", "ip filter", "ip6 nat", "ip6 filter");
+  private static final Set<String> IPTABLES_TABLES = Set.of("ip nat", "ip filter", "ip6 nat", "ip6 filter");
 
   private TableRemoval() {}
 
@@ -25,7 +25,7 @@ public final class TableRemoval {
     var names = new ArrayList<String>();
     for (var item : JSON.readTree(tools.run("nft", "-j", "list", "chains")).path("nftables")) {
       var chain = item.path("chain");
-      if (!chain.isMissingNode() && !OWN.contains(chain.path("table").asText())) {
+      if (!chain.isMissingNode() && !OWN_TABLES.contains(chain.path("table").asText())) {
         names.add(chain.path("family").asText() + " " + chain.path("table").asText() + " "
             + chain.path("name").asText());
       }
@@ -44,21 +44,21 @@ public final class TableRemoval {
     var script = new StringBuilder();
     for (var table : tables(tools)) {
       var words = table.split(" ", 2);
-      if (OWN.contains(words[1]) || (words[1].equals(HOST_PORTS) && !before.contains(table))) {
+      if (OWN_TABLES.contains(words[1]) || (words[1].equals(HOST_PORTS) && !before.contains(table))) {
         script.append("delete table ").append(table).append('\n');
-      } else if (OF_IPTABLES.contains(table)) {
+      } else if (IPTABLES_TABLES.contains(table)) {
         // nft's warning about iptables' tables is mixed into the output.
         var listing = tools.run("nft", "-j", "list", "table", words[0], words[1]).replaceAll("(?m)# Warning.*\n", "");
-        script.append(unused(table, JSON.readTree(listing), before));
+        script.append(deleteUnusedScript(table, JSON.readTree(listing), before));
       }
     }
     if (!script.isEmpty()) {
-      tools.feed(script.toString(), "nft", "-f", "-");
+      tools.runWithInput(script.toString(), "nft", "-f", "-");
     }
   }
 
   /** Returns commands that delete new built-in chains without effect, or the whole table if nothing else is left. */
-  static String unused(String table, JsonNode listing, Collection<String> before) {
+  static String deleteUnusedScript(String table, JsonNode listing, Collection<String> before) {
     var used = listing.path("nftables").valueStream().map(item -> item.at("/rule/chain").asText()).toList();
     var script = new StringBuilder();
     boolean needed = before.contains(table);

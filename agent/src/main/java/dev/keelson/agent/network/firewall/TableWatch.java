@@ -20,7 +20,7 @@ public final class TableWatch {
   }
 
   /** Records the present state of a table's base chains, which the caller has just written. */
-  public void written(Family family, String table, Collection<String> baseChains) {
+  public void recordWritten(Family family, String table, Collection<String> baseChains) {
     written.keySet().removeIf(chain -> chain.family().equals(family.ip()) && chain.table().equals(table));
     baseChains.stream().map(name -> new Chain(family.ip(), table, name))
         .forEach(chain -> written.put(chain, states.of(chain)));

@@ -44,7 +44,7 @@ public final class Tables {
     var desired = rules.get();
     var before = applied.remove(family);
     write(desired, before == null
-        ? Transaction.first(desired, remembered(desired)) : Transaction.between(before.get(), desired));
+        ? Transaction.replaceTable(desired, dynamicElements(desired)) : Transaction.between(before.get(), desired));
     applied.put(family, rules);
   }
 
@@ -58,21 +58,21 @@ public final class Tables {
   /** Deletes the table of these rules, also one of an earlier run. */
   public void remove(RuleSet rules) throws ToolFailure, InterruptedException {
     applied.remove(rules.family());
-    write(Transaction.none(rules));
-    watch.written(rules.family(), rules.table(), List.of());
+    write(Transaction.deleteTable(rules));
+    watch.recordWritten(rules.family(), rules.table(), List.of());
   }
 
   /** Has the kernel check the rules, without applying them. */
   public void check(RuleSet rules) throws ToolFailure, InterruptedException {
-    tools.feed(Transaction.first(rules, Map.of()), "nft", "--check", "-f", "-");
+    tools.runWithInput(Transaction.replaceTable(rules, Map.of()), "nft", "--check", "-f", "-");
   }
 
-  private Map<String, List<String>> remembered(RuleSet desired) throws InterruptedException {
-    if (desired.containers().values().stream().noneMatch(Container::filledByPackets)) {
+  private Map<String, List<String>> dynamicElements(RuleSet desired) throws InterruptedException {
+    if (desired.containers().values().stream().noneMatch(NftSet::filledByPackets)) {
       return Map.of();
     }
     try {
-      return Remembered.of(
+      return DynamicElements.of(
           JSON.readTree(tools.run("nft", "-j", "list", "table", desired.family().ip(), desired.table())));
     } catch (IOException none) {
       LOG.debug("Found no nftables table from an earlier run: {}", none.getMessage());
@@ -84,7 +84,7 @@ public final class Tables {
   public void rewrite() throws ToolFailure, InterruptedException {
     for (var rules : applied.values()) {
       var desired = rules.get();
-      write(desired, Transaction.again(desired));
+      write(desired, Transaction.rewriteTable(desired));
     }
   }
 
@@ -96,13 +96,13 @@ public final class Tables {
   private void write(RuleSet rules, String transaction) throws ToolFailure, InterruptedException {
     if (!transaction.isEmpty()) {
       write(transaction);
-      watch.written(rules.family(), rules.table(), rules.hooks().keySet());
+      watch.recordWritten(rules.family(), rules.table(), rules.hooks().keySet());
     }
   }
 
   private void write(String transaction) throws ToolFailure, InterruptedException {
     if (!transaction.isEmpty()) {
-      tools.feed(transaction, "nft", "-f", "-");
+      tools.runWithInput(transaction, "nft", "-f", "-");
     }
   }
 }

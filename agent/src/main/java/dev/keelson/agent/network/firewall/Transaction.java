@@ -24,22 +24,22 @@ public final class Transaction {
   /**
    * Replaces the table that an earlier agent may have left.
    *
-   * @param remembered the elements that packets had added to each dynamic set of that table
+   * @param dynamicElements the elements that packets had added to each dynamic set of that table
    */
-  public static String first(RuleSet rules, Map<String, List<String>> remembered) {
+  public static String replaceTable(RuleSet rules, Map<String, List<String>> dynamicElements) {
     var transaction = new Transaction(rules);
     transaction.line("add table", "").line("delete table", "").whole();
     rules.containers().forEach((name, container) -> {
       if (container.filledByPackets()) {
         transaction.elements("add element", name,
-            remembered.getOrDefault(name, List.of()).stream().map(element -> Map.entry(element, "")).toList());
+            dynamicElements.getOrDefault(name, List.of()).stream().map(element -> Map.entry(element, "")).toList());
       }
     });
     return transaction.text.toString();
   }
 
   /** Replaces everything by {@code rules}, but keeps the sets that remember which client uses which endpoint. */
-  public static String again(RuleSet rules) {
+  public static String rewriteTable(RuleSet rules) {
     return new Transaction(rules).whole();
   }
 
@@ -49,7 +49,7 @@ public final class Transaction {
   }
 
   /** Deletes the table, whether or not it exists. */
-  public static String none(RuleSet rules) {
+  public static String deleteTable(RuleSet rules) {
     return new Transaction(rules).line("add table", "").line("delete table", "").text.toString();
   }
 
@@ -103,7 +103,7 @@ public final class Transaction {
         .filter(entry -> !Objects.equals(others.get(entry.getKey()), entry.getValue())).toList();
   }
 
-  private void addContainer(String name, Container container) {
+  private void addContainer(String name, NftSet container) {
     line("add " + container.kind(), name + " " + container.definition(target.family()));
   }
 

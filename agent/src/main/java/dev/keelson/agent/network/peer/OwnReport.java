@@ -26,7 +26,7 @@ record OwnReport(boolean takesPart, List<Node> neighbours, Set<String> respondin
   /** Writes the report to the Node, and returns whether that has succeeded. */
   boolean publish(Node self, ApiClient client) {
     var wanted = Map.of(PeerReports.UNREACHABLE, takesPart ? unreachable(self) : "",
-        PeerReports.LISTENING, takesPart ? PeerReports.mark(self) : "");
+        PeerReports.LISTENING, takesPart ? PeerReports.bootMarker(self) : "");
     if (wanted.entrySet().stream().allMatch(each -> self.annotation(each.getKey()).equals(each.getValue()))) {
       return true;
     }

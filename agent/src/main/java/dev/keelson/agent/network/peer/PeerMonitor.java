@@ -125,9 +125,9 @@ public final class PeerMonitor implements AutoCloseable {
     var ranges = PodRanges.of(all, self.name());
     var own = ClusterNetwork.of(self).mode() == ClusterNetwork.Mode.NONE || NodeIps.isBehindNat(self)
         ? List.<Network>of() : ranges.ownedBy(self.name());
-    listeners.want(own, all.stream().flatMap(node -> ranges.ownedBy(node.name()).stream()).toList());
+    listeners.setNetworks(own, all.stream().flatMap(node -> ranges.ownedBy(node.name()).stream()).toList());
     neighbours = PeerReports.neighbours(self.name(), all);
-    follow(Stream.concat(neighbours.stream(), suspects(all))
+    updatePaths(Stream.concat(neighbours.stream(), suspects(all))
         .flatMap(node -> targets(node, ranges, own)).collect(Collectors.toSet()));
   }
 
@@ -163,7 +163,7 @@ public final class PeerMonitor implements AutoCloseable {
         .filter(each -> each.family() == network.family()).map(each -> new Target(node.name(), network, each)));
   }
 
-  private void follow(Set<Target> wanted) {
+  private void updatePaths(Set<Target> wanted) {
     var former = paths.keySet().stream().filter(target -> !wanted.contains(target)).toList();
     former.forEach(target -> Optional.ofNullable(paths.remove(target)).ifPresent(PeerPath::close));
     if (!former.isEmpty()) {
@@ -207,16 +207,17 @@ public final class PeerMonitor implements AutoCloseable {
 
   /** Synchronized, so that an older result cannot overtake a newer one. */
   private synchronized void notifyListener() {
-    listener.verdicts().accept(new Verdicts(with(Reachability.SILENT).map(Target::network).collect(Collectors.toSet()),
+    listener.verdicts()
+        .accept(new Verdicts(targetsWith(Reachability.SILENT).map(Target::network).collect(Collectors.toSet()),
         unreachableNodes(), respondingNodes()));
   }
 
   private Set<String> respondingNodes() {
-    return with(Reachability.ANSWERS).map(Target::node).collect(Collectors.toSet());
+    return targetsWith(Reachability.ANSWERS).map(Target::node).collect(Collectors.toSet());
   }
 
   private Set<String> unreachableNodes() {
-    var names = with(Reachability.SILENT).map(Target::node).collect(Collectors.toCollection(HashSet::new));
+    var names = targetsWith(Reachability.SILENT).map(Target::node).collect(Collectors.toCollection(HashSet::new));
     paths.forEach((target, path) -> {
       if (path.verdict() != Reachability.SILENT) {
         names.remove(target.node());
@@ -225,7 +226,7 @@ public final class PeerMonitor implements AutoCloseable {
     return names;
   }
 
-  private Stream<Target> with(Reachability verdict) {
+  private Stream<Target> targetsWith(Reachability verdict) {
     return paths.entrySet().stream().filter(each -> each.getValue().verdict() == verdict).map(Map.Entry::getKey);
   }
 

@@ -23,7 +23,7 @@ import java.util.List;
  */
 final class PeerPath implements AutoCloseable {
   /** The timeouts of the probes that must fail in a row. With a broken connection's two seconds, they total 3.5 s. */
-  private static final List<Duration> PROBES =
+  private static final List<Duration> PROBE_TIMEOUTS =
       List.of(Duration.ofMillis(250), Duration.ofMillis(500), Duration.ofMillis(750));
 
   /** The time between probes while the peer's agent does not listen, so that there is no connection to hold. */
@@ -36,7 +36,7 @@ final class PeerPath implements AutoCloseable {
   private final Tools tools;
   private final Time time;
   private final Listener listener;
-  private final KernelProbe probe = KernelProbe.USUAL.with(this::socket);
+  private final KernelProbe probe = KernelProbe.DEFAULT.with(this::socket);
   private final Worker worker = Workers.SYSTEM.named("peer path").dieOnFailure().build(this::watch);
   private volatile Reachability verdict = Reachability.UNKNOWN;
   private int misses;
@@ -67,19 +67,19 @@ final class PeerPath implements AutoCloseable {
   }
 
   private Next watch() throws InterruptedException {
-    var limit = PROBES.get(Math.min(misses, PROBES.size() - 1));
+    var limit = PROBE_TIMEOUTS.get(Math.min(misses, PROBE_TIMEOUTS.size() - 1));
     long began = time.monotonicNanos();
-    probe.watch(target, limit, this::probed);
+    probe.watch(target, limit, this::onProbeResult);
     if (misses > 0) {
       listener.missed();
     }
-    var period = misses == 0 ? REFUSED_PERIOD : misses < PROBES.size() ? limit : SILENT_PERIOD;
+    var period = misses == 0 ? REFUSED_PERIOD : misses < PROBE_TIMEOUTS.size() ? limit : SILENT_PERIOD;
     return Next.after(period.minusNanos(time.monotonicNanos() - began));
   }
 
   private SocketChannel socket() throws IOException {
     bound = false;
-    var channel = tools.inside(SocketChannel::open);
+    var channel = tools.runInNamespace(SocketChannel::open);
     try {
       channel.bind(new InetSocketAddress(source, 0));
     } catch (IOException failed) {
@@ -91,19 +91,19 @@ final class PeerPath implements AutoCloseable {
   }
 
   /** Counts any error of a bound socket, such as a missing route, as a miss, because it affects pods too. */
-  private void probed(Reachability result) {
+  private void onProbeResult(Reachability result) {
     if (Thread.currentThread().isInterrupted()) {
       return;
     }
     if (result == Reachability.ANSWERS || !bound) {
       misses = 0;
-      decide(bound ? Reachability.ANSWERS : Reachability.UNKNOWN);
-    } else if (misses < PROBES.size() && ++misses == PROBES.size()) {
-      decide(Reachability.SILENT);
+      setVerdict(bound ? Reachability.ANSWERS : Reachability.UNKNOWN);
+    } else if (misses < PROBE_TIMEOUTS.size() && ++misses == PROBE_TIMEOUTS.size()) {
+      setVerdict(Reachability.SILENT);
     }
   }
 
-  private void decide(Reachability now) {
+  private void setVerdict(Reachability now) {
     var before = verdict;
     verdict = now;
     if (now != before) {

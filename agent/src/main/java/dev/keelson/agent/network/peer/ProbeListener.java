@@ -28,7 +28,7 @@ final class ProbeListener implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ProbeListener.class);
 
   /** The delay after a failure, such as a lack of file descriptors. */
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   private final ServerSocketChannel socket;
   private final Predicate<InetAddress> isPeer;
@@ -43,7 +43,7 @@ final class ProbeListener implements AutoCloseable {
 
   /** Fails while this node lacks the address. */
   static ProbeListener start(InetAddress address, Predicate<InetAddress> isPeer, Tools tools) throws IOException {
-    var socket = tools.inside(ServerSocketChannel::open);
+    var socket = tools.runInNamespace(ServerSocketChannel::open);
     try {
       socket.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(new InetSocketAddress(address, PeerReports.PORT));
     } catch (IOException failed) {
@@ -61,7 +61,7 @@ final class ProbeListener implements AutoCloseable {
       return Next.now();
     } catch (IOException failed) {
       LOG.debug("Failed to accept a probe: {}", failed.toString());
-      return Next.after(PAUSE);
+      return Next.after(RETRY_DELAY);
     }
   }
 

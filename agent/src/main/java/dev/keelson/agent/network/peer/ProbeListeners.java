@@ -28,7 +28,7 @@ final class ProbeListeners implements AutoCloseable {
   }
 
   /** @param all the pod networks of the cluster, whose gateways may connect */
-  void want(List<Network> own, List<Network> all) {
+  void setNetworks(List<Network> own, List<Network> all) {
     wanted = own;
     gateways = all.stream().map(Network::gateway).collect(Collectors.toSet());
     for (var former : open.keySet().stream().filter(network -> !own.contains(network)).toList()) {

@@ -24,7 +24,7 @@ import java.util.Set;
  */
 public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
   /** A second name of the agent's configuration, which sorts before those of other pod networks. */
-  static final String FIRST_FILE = "00-0-keelson.conflist";
+  static final String PRIORITY_FILE = "00-0-keelson.conflist";
 
   public Path configurations() {
     return own.resolve("net.d");
@@ -56,9 +56,9 @@ public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
     var configuration = ChainedPlugins.keep(generated, sharedConfiguration());
     replace(shared.resolve(CniConfiguration.FILE), configuration);
     if (foreignFiles().stream().anyMatch(name -> name.compareTo(CniConfiguration.FILE) < 0)) {
-      replace(shared.resolve(FIRST_FILE), configuration);
+      replace(shared.resolve(PRIORITY_FILE), configuration);
     } else {
-      Files.deleteIfExists(shared.resolve(FIRST_FILE));
+      Files.deleteIfExists(shared.resolve(PRIORITY_FILE));
     }
     useOwn(configuration);
   }
@@ -71,7 +71,7 @@ public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
 
   /** Reads the agent's first file by name, which is the one that the installers of chained plugins edit. */
   private byte[] sharedConfiguration() throws IOException {
-    var first = read(shared.resolve(FIRST_FILE));
+    var first = read(shared.resolve(PRIORITY_FILE));
     return first.length > 0 ? first : read(PodNetwork.configuration(shared));
   }
 
@@ -93,7 +93,7 @@ public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
 
   /** Removes the agent's configuration, and offers containerd what other pod networks have installed. */
   void useForeign() throws IOException {
-    Files.deleteIfExists(shared.resolve(FIRST_FILE));
+    Files.deleteIfExists(shared.resolve(PRIORITY_FILE));
     Files.deleteIfExists(shared.resolve(CniConfiguration.FILE));
     var names = foreignFiles(); // first, so that the programs that were installed before these files are linked
     linkPlugins(reference(), foreignPlugins);
@@ -111,7 +111,7 @@ public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
   List<String> foreignFiles() throws IOException {
     return OwnedFiles.entries(shared).stream().filter(Files::isRegularFile).map(file -> file.getFileName().toString())
         .filter(name -> name.matches(".*\\.(conf|conflist|json)") && !name.equals(CniConfiguration.FILE)
-            && !name.equals(FIRST_FILE)).sorted().toList();
+            && !name.equals(PRIORITY_FILE)).sorted().toList();
   }
 
   /** Links the plugins of all directories. A later one wins, because a network may need its own version of portmap. */
@@ -134,9 +134,9 @@ public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
   /** Replaces a link atomically, because containerd may be starting a pod. */
   private void link(Path link, Path target) throws IOException {
     if (!Files.isSymbolicLink(link) || !Files.readSymbolicLink(link).equals(target)) {
-      var draft = own.resolve("link.new");
-      Files.deleteIfExists(draft);
-      Files.move(Files.createSymbolicLink(draft, target), link, StandardCopyOption.ATOMIC_MOVE);
+      var temp = own.resolve("link.new");
+      Files.deleteIfExists(temp);
+      Files.move(Files.createSymbolicLink(temp, target), link, StandardCopyOption.ATOMIC_MOVE);
     }
   }
 

@@ -53,7 +53,7 @@ final class FilterTable {
     return legacy ? states.ofLegacy(family, TABLE) : states.of(new Chain(family.ip(), TABLE, chain));
   }
 
-  void apply(Openings openings) throws ToolFailure, InterruptedException {
+  void apply(FirewallOpenings openings) throws ToolFailure, InterruptedException {
     var rules = openings.rules(family);
     boolean known = written.equals(Optional.of(rules));
     if (known && isUnchanged()) {
@@ -68,7 +68,8 @@ final class FilterTable {
       var lines = chains.stream()
           .flatMap(name -> changes(name, listing, rules.getOrDefault(name, List.of()), known).stream()).toList();
       if (!lines.isEmpty()) {
-        tools.feed("*filter\n" + String.join("\n", lines) + "\nCOMMIT\n", program + "-restore", "-w", "5", "--noflush");
+        tools.runWithInput("*filter\n" + String.join("\n", lines) + "\nCOMMIT\n", program + "-restore", "-w", "5",
+            "--noflush");
         seen = List.of(); // another program may have written at the same time, so the result is checked once more
       }
     }

@@ -22,7 +22,7 @@ public final class FormerNetworks {
   public static List<String> configured(Path configurations) {
     try {
       return JSON.readTree(Files.readAllBytes(configurations.resolve(CniConfiguration.FILE)))
-          .findValuesAsText("subnet").stream().filter(network -> IpSyntax.network(network).isEmpty()).toList();
+          .findValuesAsText("subnet").stream().filter(network -> IpSyntax.cidrErrors(network).isEmpty()).toList();
     } catch (IOException absent) {
       return List.of();
     }
@@ -32,7 +32,7 @@ public final class FormerNetworks {
    * Returns the networks that this node no longer has; none while it waits for its pod network. A network that overlaps
    * a current one is left out: new sandboxes would get addresses in it, and be replaced again and again.
    */
-  public static List<String> among(List<String> networks, Node node) {
+  public static List<String> formerAmong(List<String> networks, Node node) {
     var own = Network.parseAll(node.spec().podCIDRs());
     return own.isEmpty() ? List.of() : networks.stream()
         .filter(text -> Network.parse(text).filter(network -> own.stream().noneMatch(network::overlaps)).isPresent())
@@ -41,7 +41,7 @@ public final class FormerNetworks {
 
   /** Removes the node's addresses in former networks from its devices. */
   static void removeAddresses(Tools tools, List<String> podNetworks) throws IOException, InterruptedException {
-    for (var command : cleanUp(JSON.readTree(tools.run("ip", "-j", "addr", "show")), podNetworks)) {
+    for (var command : cleanupCommands(JSON.readTree(tools.run("ip", "-j", "addr", "show")), podNetworks)) {
       tools.run(command.toArray(String[]::new));
     }
   }
@@ -53,11 +53,11 @@ public final class FormerNetworks {
    *
    * @param listing the output of {@code ip -j addr show}
    */
-  static List<List<String>> cleanUp(JsonNode listing, List<String> podNetworks) {
+  static List<List<String>> cleanupCommands(JsonNode listing, List<String> podNetworks) {
     var commands = new ArrayList<List<String>>();
     for (var link : listing) {
       var device = link.path("ifname").asText();
-      boolean tunnel = Tunnel.is(device) || device.equals(WireGuard.DEVICE);
+      boolean tunnel = Tunnel.isTunnelDevice(device) || device.equals(WireGuard.DEVICE);
       if (!device.equals("cni0") && !tunnel) {
         continue;
       }

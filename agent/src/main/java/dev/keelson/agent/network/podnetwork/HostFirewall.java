@@ -26,7 +26,7 @@ final class HostFirewall {
   }
 
   /** Opens all firewalls, and returns the errors. A firewall that fails does not keep the others closed. */
-  List<String> apply(Openings openings) throws InterruptedException {
+  List<String> apply(FirewallOpenings openings) throws InterruptedException {
     var errors = new ArrayList<String>();
     for (var table : tables) {
       try {

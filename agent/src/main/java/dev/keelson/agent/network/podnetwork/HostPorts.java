@@ -40,7 +40,7 @@ final class HostPorts {
 
   private static List<Mapping> mappings(Pod pod) {
     var spec = pod.spec();
-    if (spec.hostNetwork() || PodPhases.isEnded(pod)) {
+    if (spec.hostNetwork() || PodPhases.isTerminal(pod)) {
       return List.of();
     }
     return Containers.withResources(spec).stream()
@@ -68,9 +68,9 @@ final class HostPorts {
 
   /** Returns input for {@code nft -f -} that must follow the rules of {@link Masquerade} for this pod network. */
   String rules(String podNetwork) {
-    boolean six = Peer.isIpv6(podNetwork);
+    boolean ipv6 = Peer.isIpv6(podNetwork);
     var mappings = byPodUid.values().stream().flatMap(List::stream)
-        .filter(each -> IpSyntax.contains(podNetwork, each.address() + (six ? "/128" : "/32"))).toList();
+        .filter(each -> IpSyntax.contains(podNetwork, each.address() + (ipv6 ? "/128" : "/32"))).toList();
     if (mappings.isEmpty()) {
       return "";
     }
@@ -84,11 +84,11 @@ final class HostPorts {
           """.formatted(table, hook));
     }
     mappings.forEach(each -> text.append("add rule %s host-ports %s dnat to %s:%s\n"
-        .formatted(table, each.match(), six ? "[" + each.address() + "]" : each.address(), each.port())));
+        .formatted(table, each.match(), ipv6 ? "[" + each.address() + "]" : each.address(), each.port())));
     // A pod cannot respond to its own address or to the node's loopback.
     mappings.stream().map(Mapping::address).distinct().forEach(address -> text.append(
         "add rule %1$s postrouting %2$s saddr { %3$s } %2$s daddr %4$s masquerade\n"
-            .formatted(table, ip, six ? address : address + ", 127.0.0.0/8", address)));
+            .formatted(table, ip, ipv6 ? address : address + ", 127.0.0.0/8", address)));
     return text.toString();
   }
 }

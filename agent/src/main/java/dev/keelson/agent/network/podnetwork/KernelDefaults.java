@@ -18,9 +18,9 @@ import java.util.TreeMap;
  * @param net {@code /proc/sys/net}
  */
 public record KernelDefaults(Path net) {
-  public static final KernelDefaults HERE = new KernelDefaults(Path.of("/proc/sys/net"));
+  public static final KernelDefaults HOST = new KernelDefaults(Path.of("/proc/sys/net"));
   private static final String FORWARD = "ipv4/ip_forward";
-  private static final String FORWARD_SIX = "ipv6/conf/all/forwarding";
+  private static final String FORWARD_IPV6 = "ipv6/conf/all/forwarding";
   private static final String DEVICES = "ipv4/conf";
 
   /** Returns the current values, by path. */
@@ -55,7 +55,7 @@ public record KernelDefaults(Path net) {
     var devices = read().keySet().stream().filter(name -> name.startsWith(DEVICES) && name.endsWith("/forwarding")
         && !before.containsKey(name)).map(name -> name.split("/", -1)[2]).toList();
     // Writing one of the two main switches overwrites the values of all devices.
-    var order = Comparator.comparing((String name) -> !name.equals(FORWARD) && !name.equals(FORWARD_SIX));
+    var order = Comparator.comparing((String name) -> !name.equals(FORWARD) && !name.equals(FORWARD_IPV6));
     for (var name : before.keySet().stream().sorted(order).toList()) {
       var file = net.resolve(name);
       if (Files.exists(file)) {
@@ -79,7 +79,7 @@ public record KernelDefaults(Path net) {
       return ConntrackLimits.sets(name, now, Runtime.getRuntime().availableProcessors());
     }
     return switch (name.substring(name.lastIndexOf('/') + 1)) {
-      case "forwarding", "accept_redirects" -> "0".equals(before.get(name.startsWith("ipv4") ? FORWARD : FORWARD_SIX));
+      case "forwarding", "accept_redirects" -> "0".equals(before.get(name.startsWith("ipv4") ? FORWARD : FORWARD_IPV6));
       case "accept_ra" -> now.equals("2");
       case "proxy_delay" -> now.equals("0");
       default -> now.equals("1");

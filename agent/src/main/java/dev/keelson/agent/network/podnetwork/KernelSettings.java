@@ -20,7 +20,7 @@ import java.util.List;
  */
 public record KernelSettings(Path net, boolean bridge, boolean six, boolean proxy) {
   static final Path NET = Path.of("/proc/sys/net");
-  private static final String FORWARD_SIX = "ipv6/conf/all/forwarding";
+  private static final String FORWARD_IPV6 = "ipv6/conf/all/forwarding";
   private static final String FILTER_BRIDGES = "bridge/bridge-nf-call-iptables";
 
   /** Applies the settings of a dual-stack node. */
@@ -34,7 +34,7 @@ public record KernelSettings(Path net, boolean bridge, boolean six, boolean prox
       names.add("ipv4/conf/all/route_localnet"); // node ports at 127.0.0.1
     }
     if (six) {
-      names.add(FORWARD_SIX);
+      names.add(FORWARD_IPV6);
     }
     if (bridge) { // Policies and services between the pods of one node. Pods always have link-local IPv6 addresses.
       names.addAll(List.of(FILTER_BRIDGES, "bridge/bridge-nf-call-ip6tables"));
@@ -43,7 +43,7 @@ public record KernelSettings(Path net, boolean bridge, boolean six, boolean prox
   }
 
   static boolean hasBridgeFilter(Path net, Tools tools) throws IOException {
-    return tools.inside(() -> Files.exists(net.resolve(FILTER_BRIDGES)));
+    return tools.runInNamespace(() -> Files.exists(net.resolve(FILTER_BRIDGES)));
   }
 
   static void loadBridgeFilter(Path net, Tools tools) throws IOException, InterruptedException {
@@ -62,35 +62,35 @@ public record KernelSettings(Path net, boolean bridge, boolean six, boolean prox
     if (bridge) {
       loadBridgeFilter(net, tools);
     }
-    for (var name : off(tools)) {
+    for (var name : disabledSettings(tools)) {
       try {
-        tools.inside(() -> turnOn(name));
+        tools.runInNamespace(() -> turnOn(name));
       } catch (IOException refused) {
         throw new ToolFailure("failed to set " + sysctl(name) + ": " + Causes.of(refused), refused);
       }
     }
-    var off = off(tools);
-    if (!off.isEmpty()) {
-      throw new ToolFailure(sysctl(off.getFirst()) + " was reset at once; find the program that sets it to 0");
+    var disabled = disabledSettings(tools);
+    if (!disabled.isEmpty()) {
+      throw new ToolFailure(sysctl(disabled.getFirst()) + " was reset at once; find the program that sets it to 0");
     }
   }
 
   /** Returns the names of the settings that are off or missing. */
-  List<String> off(Tools tools) throws IOException {
-    return tools.inside(() -> {
-      var off = new ArrayList<String>();
+  List<String> disabledSettings(Tools tools) throws IOException {
+    return tools.runInNamespace(() -> {
+      var disabled = new ArrayList<String>();
       for (var name : names()) {
         if (!Files.exists(net.resolve(name)) || read(net.resolve(name)).equals("0")) {
-          off.add(name);
+          disabled.add(name);
         }
       }
-      return off;
+      return disabled;
     });
   }
 
   private Path turnOn(String name) throws IOException {
-    if (name.equals(FORWARD_SIX)) {
-      keepRouters();
+    if (name.equals(FORWARD_IPV6)) {
+      keepRouterAdvertisements();
     }
     return Files.writeString(net.resolve(name), "1\n");
   }
@@ -99,7 +99,7 @@ public record KernelSettings(Path net, boolean bridge, boolean six, boolean prox
    * Sets accept_ra to 2, without which a forwarding device ignores router advertisements. Selects by device, not by
    * route, because at boot no router may have advertised yet. Skips pod devices: pods must not become routers.
    */
-  private void keepRouters() throws IOException {
+  private void keepRouterAdvertisements() throws IOException {
     for (var device : OwnedFiles.entries(net.resolve("ipv6/conf"))) {
       var accepts = device.resolve("accept_ra");
       if (!device.getFileName().toString().matches("all|default|lo|cni0|veth.*|keelson-.*")

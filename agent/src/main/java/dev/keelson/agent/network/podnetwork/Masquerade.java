@@ -17,28 +17,29 @@ final class Masquerade {
   /**
    * Returns input for {@code nft -f -} that replaces the table atomically.
    *
-   * @param near whether packets with a pod's address reach a node's address, and their replies return
+   * @param isDirect whether packets with a pod's address reach a node's address, and their replies return
    */
-  static String rules(Collection<Peer> peers, String self, Predicate<String> near) {
+  static String rules(Collection<Peer> peers, String self, Predicate<String> isDirect) {
     var own = peers.stream().filter(peer -> peer.name().equals(self)).flatMap(peer -> peer.podNetworks().stream());
     var all = new TreeSet<Network>();
     for (var peer : peers) {
       peer.podNetworks().forEach(network -> Network.parse(network).ifPresent(all::add));
-      peer.addresses().stream().filter(near).forEach(address -> all.add(Network.of(InetAddress.ofLiteral(address))));
+      peer.addresses().stream().filter(isDirect)
+          .forEach(address -> all.add(Network.of(InetAddress.ofLiteral(address))));
     }
-    var inside = Network.withoutOverlaps(all).stream()
+    var clusterRanges = Network.withoutOverlaps(all).stream()
         .map(network -> network.equals(Network.of(network.address())) ? IpSyntax.text(network.address())
             : network.toString()).sorted().toList();
     var text = new StringBuilder();
     for (var network : own.toList()) {
-      boolean six = Peer.isIpv6(network);
-      text.append(table(six ? "ip6" : "ip", network, six ? "ff00::/8" : "224.0.0.0/4",
-          inside.stream().filter(address -> Peer.isIpv6(address) == six).toList()));
+      boolean ipv6 = Peer.isIpv6(network);
+      text.append(table(ipv6 ? "ip6" : "ip", network, ipv6 ? "ff00::/8" : "224.0.0.0/4",
+          clusterRanges.stream().filter(address -> Peer.isIpv6(address) == ipv6).toList()));
     }
     return text.toString();
   }
 
-  private static String table(String ip, String own, String multicast, List<String> inside) {
+  private static String table(String ip, String own, String multicast, List<String> clusterRanges) {
     return """
         add table %1$s %2$s
         delete table %1$s %2$s
@@ -49,6 +50,6 @@ final class Masquerade {
             %1$s saddr %3$s %1$s daddr != { %4$s, %5$s } masquerade fully-random
           }
         }
-        """.formatted(ip, TABLE, own, multicast, String.join(", ", inside));
+        """.formatted(ip, TABLE, own, multicast, String.join(", ", clusterRanges));
   }
 }

@@ -25,7 +25,7 @@ public final class NetworkRemoval {
 
   /** Removes the firewall openings, routes and devices. Neighbours and addresses disappear with their devices. */
   public static void removeDevices(Tools tools) throws IOException, InterruptedException {
-    var errors = new HostFirewall(tools, NetworkSettings.STATE).apply(Openings.NONE);
+    var errors = new HostFirewall(tools, NetworkSettings.STATE).apply(FirewallOpenings.NONE);
     if (!errors.isEmpty()) {
       throw new IOException("failed to remove the pod network from the firewall: " + String.join("; ", errors));
     }
@@ -42,12 +42,12 @@ public final class NetworkRemoval {
       if (link.path("master").asText().equals(CniConfiguration.BRIDGE)
           && (name.startsWith("veth") || name.startsWith("keelson-test"))) {
         script.insert(0, "link del " + name + "\n");
-      } else if (name.equals(CniConfiguration.BRIDGE) || Tunnel.is(name) || name.equals(WireGuard.DEVICE)) {
+      } else if (name.equals(CniConfiguration.BRIDGE) || Tunnel.isTunnelDevice(name) || name.equals(WireGuard.DEVICE)) {
         script.append("link del ").append(name).append('\n');
       }
     }
     try {
-      tools.feed(script.toString(), "ip", "-force", "-batch", "-");
+      tools.runWithInput(script.toString(), "ip", "-force", "-batch", "-");
     } catch (IOException failed) {
       if (JSON.readTree(tools.run("ip", "-j", "link", "show")).findValuesAsText("ifname").stream()
           .anyMatch(name -> script.indexOf("link del " + name + "\n") >= 0)) {
@@ -73,9 +73,9 @@ public final class NetworkRemoval {
     files.delete(WireGuard.SOCKETS.resolve(WireGuard.DEVICE + ".sock"));
     files.delete(NetworkSettings.STATE);
     files.delete(ADDRESSES.resolve(CniConfiguration.NETWORK));
-    for (var name : List.of(CniDirectories.FIRST_FILE, CniConfiguration.FILE)) {
-      for (var ending : List.of(".new", ".cilium_bak", "")) { // Cilium renames the files of other networks
-        files.delete(configurations.resolve(name + ending));
+    for (var name : List.of(CniDirectories.PRIORITY_FILE, CniConfiguration.FILE)) {
+      for (var suffix : List.of(".new", ".cilium_bak", "")) { // Cilium renames the files of other networks
+        files.delete(configurations.resolve(name + suffix));
       }
     }
   }

@@ -24,7 +24,7 @@ public record NetworkSettings(String nodeName, Path configurations, Path state, 
 
   /** Returns the settings for this machine. */
   public static NetworkSettings of(String nodeName, Path configurations, ApiClient client, OptionalInt mtuMax) {
-    return new NetworkSettings(nodeName, configurations, STATE, ADDRESS_STORES, Tools.HERE, client, mtuMax);
+    return new NetworkSettings(nodeName, configurations, STATE, ADDRESS_STORES, Tools.HOST, client, mtuMax);
   }
 
   public CniDirectories directories() {

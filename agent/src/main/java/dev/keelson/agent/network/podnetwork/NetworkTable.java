@@ -37,13 +37,13 @@ final class NetworkTable {
       return;
     }
     var text = new StringBuilder(Masquerade.rules(topology.peers(), topology.self().name(), direct));
-    families.forEach(family -> text.append(guard(topology, family, translated)));
+    families.forEach(family -> text.append(tunnelFilters(topology, family, translated)));
     topology.self().podNetworks().forEach(network -> text.append(hostPorts.rules(network)));
-    tools.feed(text.toString(), "nft", "-f", "-");
-    families.forEach(family -> watch.written(family, Masquerade.TABLE, List.of("postrouting")));
+    tools.runWithInput(text.toString(), "nft", "-f", "-");
+    families.forEach(family -> watch.recordWritten(family, Masquerade.TABLE, List.of("postrouting")));
   }
 
-  private static String guard(Topology topology, Family family, List<String> translated) {
+  private static String tunnelFilters(Topology topology, Family family, List<String> translated) {
     var pods = topology.others().stream().flatMap(peer -> peer.podNetworks().stream())
         .filter(network -> Family.of(network) == family).toList();
     var nodes = topology.others().stream().flatMap(peer -> peer.addresses().stream())
@@ -87,7 +87,7 @@ final class NetworkTable {
       if (tables.contains("table " + family.ip() + " " + Masquerade.TABLE)) {
         tools.run("nft", "delete", "table", family.ip(), Masquerade.TABLE);
       }
-      watch.written(family, Masquerade.TABLE, List.of());
+      watch.recordWritten(family, Masquerade.TABLE, List.of());
     }
   }
 

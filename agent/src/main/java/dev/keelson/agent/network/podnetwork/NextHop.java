@@ -11,7 +11,7 @@ record NextHop(String gateway, boolean tunnelled) {
   static final NextHop ENCRYPTED = new NextHop("", false);
 
   /** Returns the route as it appears in the kernel's table. */
-  NextHop listed() {
+  NextHop asInKernel() {
     return tunnelled ? new NextHop(Tunnel.hop(gateway), true) : this;
   }
 }

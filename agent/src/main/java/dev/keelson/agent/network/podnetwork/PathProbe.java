@@ -27,14 +27,14 @@ import org.slf4j.LoggerFactory;
  * keeps its route.
  *
  * <p>The worker "path probe" sends the requests, and owns the state of a round. Each socket has a worker that answers
- * requests, and posts what it has received. {@link #follow} is called only by the worker of {@link PodNetwork}.
+ * requests, and posts what it has received. {@link #setPeers} is called only by the worker of {@link PodNetwork}.
  */
 final class PathProbe implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PathProbe.class);
   private static final Duration PERIOD = Duration.ofSeconds(15);
   /** Lengthens the period in large clusters, so that the rate of packets is bounded. */
   private static final Duration PERIOD_PER_PEER = Duration.ofMillis(200);
-  private static final Duration ATTEMPT = Duration.ofMillis(150);
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(150);
   private static final int ATTEMPTS = 4;
   /** On a busy machine, the thread that receives direct packets can be seconds behind the one for the tunnel. */
   private static final int ATTEMPTS_BEFORE_LEAVING_DIRECT = 24;
@@ -45,7 +45,7 @@ final class PathProbe implements AutoCloseable {
   private static final int MESSAGE_BYTES = 1 + Long.BYTES;
 
   private final Tools tools;
-  private final Runnable changed;
+  private final Runnable onChange;
   private final SecureRandom random = new SecureRandom();
   private final Map<InetAddress, Target> targets = new ConcurrentHashMap<>();
   private final Map<InetSocketAddress, DatagramSocket> sockets = new ConcurrentHashMap<>();
@@ -82,10 +82,10 @@ final class PathProbe implements AutoCloseable {
     }
   }
 
-  /** @param changed runs when the path to a peer has changed; it must not block */
-  PathProbe(Tools tools, Runnable changed) {
+  /** @param onChange runs when the path to a peer has changed; it must not block */
+  PathProbe(Tools tools, Runnable onChange) {
     this.tools = tools;
-    this.changed = changed;
+    this.onChange = onChange;
   }
 
   /** Returns the best working path to the node with this pod network; empty before its first response. */
@@ -94,7 +94,7 @@ final class PathProbe implements AutoCloseable {
   }
 
   /** Probes the node with this pod network now. Thread-safe. */
-  void repeat(String podNetwork) {
+  void probeNow(String podNetwork) {
     Optional.ofNullable(targets.get(address(podNetwork))).ifPresent(target -> sender.post(() -> markDue(target)));
   }
 
@@ -104,7 +104,7 @@ final class PathProbe implements AutoCloseable {
   }
 
   /** Sets the peers: for the pod network of each, this node's pod network of the same family. */
-  synchronized void follow(Map<String, String> ownByPeer) throws IOException {
+  synchronized void setPeers(Map<String, String> ownByPeer) throws IOException {
     if (closed) {
       return;
     }
@@ -137,7 +137,7 @@ final class PathProbe implements AutoCloseable {
       for (var path : Path.values()) {
         var local = new InetSocketAddress(address, path.port);
         if (!sockets.containsKey(local)) {
-          var socket = tools.inside(() -> new DatagramSocket(local));
+          var socket = tools.runInNamespace(() -> new DatagramSocket(local));
           sockets.put(local, socket);
           Workers.SYSTEM.named("path probe receiver").dieOnFailure().start(() -> receive(socket, path));
         }
@@ -163,13 +163,13 @@ final class PathProbe implements AutoCloseable {
   private void handle(Target target, Path path, byte type, long number) {
     if (type == REQUEST) {
       send(target, path, RESPONSE, number);
-      sender.post(() -> noteRequest(target, path));
+      sender.post(() -> onRequest(target, path));
     } else if (type == RESPONSE) {
       sender.post(() -> countResponse(target, path, number));
     }
   }
 
-  private void noteRequest(Target target, Path path) {
+  private void onRequest(Target target, Path path) {
     // The peer has just started or has lost its direct path. Both ends should change at the same time.
     if (!target.due && !target.path.equals(Optional.of(path))) {
       markDue(target);
@@ -233,12 +233,12 @@ final class PathProbe implements AutoCloseable {
         }
       }
     } finally {
-      sender.after(ATTEMPT, () -> continueRound(round, pending, attempt + 1));
+      sender.after(ATTEMPT_TIMEOUT, () -> continueRound(round, pending, attempt + 1));
     }
   }
 
-  private void continueRound(List<Target> round, List<Target> asked, int sent) {
-    var pending = asked.stream().filter(target -> !target.directResponse && sent < attempts(target)).toList();
+  private void continueRound(List<Target> round, List<Target> probed, int sent) {
+    var pending = probed.stream().filter(target -> !target.directResponse && sent < attempts(target)).toList();
     if (pending.isEmpty()) {
       inRound = false;
       sender.wake(); // Other peers may have become due during the round.
@@ -261,7 +261,7 @@ final class PathProbe implements AutoCloseable {
     target.due = false;
     // A first result of "direct" is a change too: the route of an earlier run may be a tunnel.
     if (!target.path.equals(before)) {
-      changed.run();
+      onChange.run();
     }
   }
 

@@ -37,15 +37,15 @@ public final class PodNetwork implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** The resync period, for routes to nodes that are not probed. The kernel silently drops a down device's routes. */
-  private static final Duration ROUND = Duration.ofSeconds(30);
-  private static final int USUAL_AGENT_PORT = 10_250;
+  private static final Duration RESYNC_PERIOD = Duration.ofSeconds(30);
+  private static final int DEFAULT_AGENT_PORT = 10_250;
 
   private final NetworkSettings settings;
   private final Tools tools;
   private final TypedInformer<Node> nodes;
   private final RuleReporter reporter;
-  private final RuleSync rounds;
-  private final CompletableFuture<Void> guarded;
+  private final RuleSync ruleSync;
+  private final CompletableFuture<Void> policiesReady;
   private final Runnable unsubscribe;
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   /** Why the pods of a node had no route in the last round, so that each cause is reported once. */
@@ -58,26 +58,26 @@ public final class PodNetwork implements AutoCloseable {
   private List<String> firewallErrors = List.of();
   private Optional<KernelSettings> kernel = Optional.empty();
   /** Whether the last round has left the pod network to another plugin. */
-  private boolean foreign;
+  private boolean usesOtherPlugin;
   /** The CNI files of other networks that were last reported. */
-  private List<String> ignored = List.of();
+  private List<String> ignoredCniFiles = List.of();
 
-  private PodNetwork(NetworkSettings settings, TypedInformer<Node> nodes, CompletableFuture<Void> guarded,
+  private PodNetwork(NetworkSettings settings, TypedInformer<Node> nodes, CompletableFuture<Void> policiesReady,
       InstantSource clock, RuleReporter reporter) {
     this.settings = settings;
     this.tools = settings.tools();
     this.nodes = nodes;
     this.reporter = reporter;
-    this.rounds = new RuleSync("the pod network", new Writing(), ROUND, clock, reporter);
-    this.routing = new Routing(tools, rounds::requestSync);
+    this.ruleSync = new RuleSync("the pod network", new SyncWork(), RESYNC_PERIOD, clock, reporter);
+    this.routing = new Routing(tools, ruleSync::requestSync);
     this.wireGuard = new WireGuard(tools, settings.client(), clock);
     this.table = new NetworkTable(tools, hostPorts);
     this.firewall = new HostFirewall(tools, settings.state());
-    this.guarded = guarded;
-    var _ = guarded.thenRun(rounds::requestSync);
+    this.policiesReady = policiesReady;
+    var _ = policiesReady.thenRun(ruleSync::requestSync);
     this.unsubscribe = nodes.listen((before, after) -> {
       if (!before.map(PodNetwork::inputs).equals(after.map(PodNetwork::inputs))) {
-        rounds.requestSync();
+        ruleSync.requestSync();
       }
     });
   }
@@ -90,20 +90,20 @@ public final class PodNetwork implements AutoCloseable {
 
   private static int agentPort(Node node) {
     var endpoint = node.status().daemonEndpoints().kubeletEndpoint();
-    return endpoint.hasPort() ? endpoint.port() : USUAL_AGENT_PORT;
+    return endpoint.hasPort() ? endpoint.port() : DEFAULT_AGENT_PORT;
   }
 
   /**
    * Starts; pods can be connected once the node has its pod network.
    *
    * @param nodes all nodes of the cluster; the caller closes the informer
-   * @param guarded completes when network policies are in force, and pods may be connected
+   * @param policiesReady completes when network policies are in force, and pods may be connected
    */
-  public static PodNetwork start(NetworkSettings settings, TypedInformer<Node> nodes, CompletableFuture<Void> guarded,
-      InstantSource clock, RuleReporter reporter) {
-    var network = new PodNetwork(settings, nodes, guarded, clock, reporter);
-    network.rounds.requestSync();
-    network.rounds.begin(nodes.synced());
+  public static PodNetwork start(NetworkSettings settings, TypedInformer<Node> nodes,
+      CompletableFuture<Void> policiesReady, InstantSource clock, RuleReporter reporter) {
+    var network = new PodNetwork(settings, nodes, policiesReady, clock, reporter);
+    network.ruleSync.requestSync();
+    network.ruleSync.begin(nodes.synced());
     return network;
   }
 
@@ -125,7 +125,7 @@ public final class PodNetwork implements AutoCloseable {
   /** Handles an event of the informer for this node's pods. */
   public void podChanged(Optional<Pod> before, Optional<Pod> after) {
     if (hostPorts.podChanged(before, after)) {
-      rounds.requestSync();
+      ruleSync.requestSync();
     }
   }
 
@@ -133,14 +133,14 @@ public final class PodNetwork implements AutoCloseable {
   public void checkPath(Network podNetwork) throws InterruptedException {
     try {
       if (!routing.checkPath(podNetwork.toString())) {
-        rounds.requestSync();
+        ruleSync.requestSync();
       }
     } catch (ToolFailure failed) {
       LOG.debug("Failed to look up the route to {}: {}", podNetwork, failed.getMessage());
     }
   }
 
-  private final class Writing implements RuleSync.Work {
+  private final class SyncWork implements RuleSync.Work {
     @Override
     public void apply() throws IOException, InterruptedException {
       write();
@@ -153,14 +153,15 @@ public final class PodNetwork implements AutoCloseable {
 
     @Override
     public boolean isIntact() throws IOException {
-      if (foreign) {
+      if (usesOtherPlugin) {
         settings.directories().useForeign(); // its installer may write its files at any time
-      } else if (kernel.isPresent() && !settings.directories().foreignFiles().equals(ignored)) {
+      } else if (kernel.isPresent() && !settings.directories().foreignFiles().equals(ignoredCniFiles)) {
         return false;
       } else if (kernel.isPresent() && ready.isDone() && settings.directories().isEdited()) {
-        rounds.requestSync();
+        ruleSync.requestSync();
       }
-      return kernel.isEmpty() || (kernel.get().off(tools).isEmpty() && table.isIntact() && firewall.isUnchanged());
+      return kernel.isEmpty() || (kernel.get().disabledSettings(tools).isEmpty() && table.isIntact()
+          && firewall.isUnchanged());
     }
   }
 
@@ -179,17 +180,17 @@ public final class PodNetwork implements AutoCloseable {
     var ranges = PodRanges.of(all, settings.nodeName());
     var topology = topology(node, all.stream().map(each -> Peer.of(each, ranges)).toList());
     if (topology.mode() == Mode.NONE) {
-      leave(topology, node);
+      yieldToOtherPlugin(topology, node);
       return;
     }
-    foreign = false;
+    usesOtherPlugin = false;
     reportForeignFiles(node);
     var plan = routing.plan(topology);
     var translated = all.stream().flatMap(each -> Tunnel.translatedSources(each).stream()).toList();
     table.write(topology, plan.direct(), translated);
     openFirewall(openings(topology, node), node);
     var causes = new TreeMap<>(ranges.refusals());
-    all.stream().filter(other -> ClusterNetwork.isCutByNat(node, other)).forEach(other ->
+    all.stream().filter(other -> ClusterNetwork.isSeparatedByNat(node, other)).forEach(other ->
         causes.putIfAbsent(other.name(), "there is NAT between them; give the servers --pod-network=wireguard"));
     boolean encrypted = topology.mode() == Mode.WIREGUARD && !topology.self().podNetworks().isEmpty();
     if (encrypted) {
@@ -211,34 +212,34 @@ public final class PodNetwork implements AutoCloseable {
   }
 
   /** Removes what would conflict with another pod network. The bridge stays for the pods that are still on it. */
-  private void leave(Topology topology, Node node) throws IOException, InterruptedException {
+  private void yieldToOtherPlugin(Topology topology, Node node) throws IOException, InterruptedException {
     if (isConfigured(settings.configurations()) && FormerBridge.pods(topology.links()) > 0) {
       reporter.warn(Node.TYPE, node, "PodNetworkChanged", "The cluster has changed to --pod-network=none, and the"
           + " running pods of this node stay on the former network without its routes; reboot the node");
     }
     FormerBridge.removeIfUnused(settings, topology);
     settings.directories().useForeign();
-    if (!foreign) {
+    if (!usesOtherPlugin) {
       loadBridgeFilter(node);
-      ignored = List.of();
+      ignoredCniFiles = List.of();
       var plan = routing.plan(topology);
       routing.probe(plan, routing.apply(plan).keySet());
       table.remove();
-      foreign = true;
+      usesOtherPlugin = true;
     }
-    openFirewall(Openings.NONE, node);
+    openFirewall(FirewallOpenings.NONE, node);
     setKernel(topology, node);
     ready.complete(null);
   }
 
   private void reportForeignFiles(Node node) throws IOException {
     var names = settings.directories().foreignFiles();
-    if (!ignored.containsAll(names)) {
+    if (!ignoredCniFiles.containsAll(names)) {
       reporter.warn(Node.TYPE, node, "CNIConfigIgnored", "Ignoring " + String.join(", ", names) + " in "
           + settings.configurations() + ", because the built-in pod network is on; uninstall the other network and"
           + " delete its files, or give the servers --pod-network=none");
     }
-    ignored = names;
+    ignoredCniFiles = names;
   }
 
   /** Whether rules of the agent must see the packets between two pods on a bridge, such as Flannel's. */
@@ -264,14 +265,14 @@ public final class PodNetwork implements AutoCloseable {
     kernel = Optional.of(wanted);
     wanted.apply(tools);
     if (wanted.proxy()) {
-      tools.inside(() -> ConntrackLimits.apply(KernelSettings.NET, Runtime.getRuntime().availableProcessors()))
+      tools.runInNamespace(() -> ConntrackLimits.apply(KernelSettings.NET, Runtime.getRuntime().availableProcessors()))
           .forEach(name -> LOG.info("Changed the kernel setting net/{}", name));
     }
   }
 
-  private static Openings openings(Topology topology, Node node) {
+  private static FirewallOpenings openings(Topology topology, Node node) {
     var cluster = PodRanges.Claim.of(node).cluster().stream().map(Network::toString).toList();
-    return new Openings(
+    return new FirewallOpenings(
         cluster.isEmpty() ? topology.peers().stream().flatMap(peer -> peer.podNetworks().stream()).toList() : cluster,
         topology.others().stream().flatMap(peer -> peer.addresses().stream()).distinct().sorted().toList(),
         switch (topology.mode()) {
@@ -282,7 +283,7 @@ public final class PodNetwork implements AutoCloseable {
   }
 
   /** A failure is only an event: the firewall may let pods through anyway, and the self-test finds out. */
-  private void openFirewall(Openings openings, Node node) throws InterruptedException {
+  private void openFirewall(FirewallOpenings openings, Node node) throws InterruptedException {
     var errors = firewall.apply(openings);
     if (!errors.isEmpty() && !errors.equals(firewallErrors)) {
       reporter.warn(Node.TYPE, node, "FailedToOpenFirewall", "Failed to update the machine's firewall; allow"
@@ -312,7 +313,7 @@ public final class PodNetwork implements AutoCloseable {
   /** Writes the CNI configuration. Must follow rules and routes: the runtime then counts the network as ready. */
   private void configure(Peer self, Optional<Integer> mtu) throws IOException, InterruptedException {
     var own = self.podNetworks();
-    if (own.isEmpty() || !guarded.isDone()) {
+    if (own.isEmpty() || !policiesReady.isDone()) {
       return;
     }
     var text = CniConfiguration.of(own, mtu).toPrettyString() + "\n";
@@ -324,7 +325,7 @@ public final class PodNetwork implements AutoCloseable {
   @Override
   public void close() {
     unsubscribe.run();
-    rounds.close();
+    ruleSync.close();
     routing.close();
   }
 }

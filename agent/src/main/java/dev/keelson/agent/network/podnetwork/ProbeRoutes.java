@@ -28,14 +28,14 @@ final class ProbeRoutes {
    * Writes the routes if they have changed, and the rules if they are missing.
    *
    * @param gateways the address of the node, for each pod network to probe
-   * @param again whether routes or tunnel entries may have been lost
+   * @param force whether routes or tunnel entries may have been lost
    */
-  void apply(Map<String, String> gateways, boolean again) throws IOException, InterruptedException {
+  void apply(Map<String, String> gateways, boolean force) throws IOException, InterruptedException {
     var before = written;
     written = Optional.empty();
     if (gateways.isEmpty() && !before.equals(Optional.of(gateways))) {
       remove(tools);
-    } else if (!gateways.isEmpty() && (again || !before.equals(Optional.of(gateways)))) {
+    } else if (!gateways.isEmpty() && (force || !before.equals(Optional.of(gateways)))) {
       write(gateways, before.orElse(Map.of()));
     }
     // Check each time, because systemd-networkd deletes the rules of others when it restarts.
@@ -64,8 +64,8 @@ final class ProbeRoutes {
           """.formatted(Tunnel.ownAddress(network), gateway, Path.DIRECT.port, Tunnel.hop(gateway),
           Tunnel.device(gateway), Path.TUNNEL.port));
     });
-    tools.feed(bridge.toString(), "bridge", "-force", "-batch", "-");
-    tools.feed(ip.toString(), "ip", "-force", "-batch", "-");
+    tools.runWithInput(bridge.toString(), "bridge", "-force", "-batch", "-");
+    tools.runWithInput(ip.toString(), "ip", "-force", "-batch", "-");
     for (var network : before.keySet()) {
       if (!gateways.containsKey(network)) {
         for (var path : Path.values()) {

@@ -24,14 +24,14 @@ final class Routes {
   /**
    * Returns the next hop for each pod network.
    *
-   * @param near whether an address is on this node's own network
+   * @param onLink whether an address is on this node's own network
    */
-  static SortedMap<String, NextHop> wanted(Collection<Peer> peers, String self, Predicate<String> near) {
+  static SortedMap<String, NextHop> wanted(Collection<Peer> peers, String self, Predicate<String> onLink) {
     var routes = new TreeMap<String, NextHop>();
     for (var peer : peers) {
       if (!peer.name().equals(self)) {
         peer.podNetworks().forEach(network -> peer.gateway(network).ifPresent(gateway ->
-            routes.put(network, new NextHop(gateway, !near.test(gateway)))));
+            routes.put(network, new NextHop(gateway, !onLink.test(gateway)))));
       }
     }
     return routes;
@@ -41,7 +41,7 @@ final class Routes {
   static SortedMap<String, NextHop> present(JsonNode listing) {
     var routes = new TreeMap<String, NextHop>();
     listing.forEach(route -> routes.put(network(route.path("dst").asText()),
-        new NextHop(route.path("gateway").asText(""), Tunnel.is(route.path("dev").asText("")))));
+        new NextHop(route.path("gateway").asText(""), Tunnel.isTunnelDevice(route.path("dev").asText("")))));
     return routes;
   }
 
@@ -58,7 +58,7 @@ final class Routes {
   /** Returns the changes as steps, each a list of commands that belong together. */
   static List<List<List<String>>> steps(Map<String, NextHop> present, Map<String, NextHop> wanted) {
     var steps = new ArrayList<List<List<String>>>();
-    var hops = wanted.values().stream().map(NextHop::listed).collect(Collectors.toSet());
+    var hops = wanted.values().stream().map(NextHop::asInKernel).collect(Collectors.toSet());
     present.forEach((network, hop) -> {
       if (!wanted.containsKey(network)) {
         steps.add(List.of(List.of("ip", "route", "del", network, "proto", PROTOCOL)));
@@ -68,10 +68,10 @@ final class Routes {
       }
     });
     wanted.forEach((network, hop) -> {
-      if (hop.listed().equals(present.get(network))) {
+      if (hop.asInKernel().equals(present.get(network))) {
         return;
       }
-      var gateway = hop.listed().gateway();
+      var gateway = hop.asInKernel().gateway();
       var route = hop.equals(NextHop.ENCRYPTED)
           ? List.of("ip", "route", "replace", network, "dev", WireGuard.DEVICE, "proto", PROTOCOL)
           : List.of("ip", "route", "replace", network, "via", gateway, "proto", PROTOCOL);

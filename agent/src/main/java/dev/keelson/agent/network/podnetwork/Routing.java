@@ -37,7 +37,7 @@ final class Routing implements AutoCloseable {
     Predicate<String> direct() {
       var hops = Set.copyOf(wanted.values());
       return address -> topology.self().addresses().contains(address)
-          || (topology.isNear(address) && switch (topology.mode()) {
+          || (topology.isOnLink(address) && switch (topology.mode()) {
             case AUTO -> !hops.contains(new NextHop(address, true));
             case DIRECT -> true;
             case VXLAN, WIREGUARD, NONE -> false;
@@ -53,7 +53,7 @@ final class Routing implements AutoCloseable {
     Optional<Integer> mtu() {
       return topology.mode() == Mode.WIREGUARD ? Optional.of(WireGuard.mtu(topology)) : topology.underlays().stream()
           .map(underlay -> tunnels(underlay) ? Tunnel.mtu(underlay) : underlay.mtu()).min(Comparator.naturalOrder())
-          .map(topology::limit).or(() -> topology.mtuMax().stream().boxed().findFirst());
+          .map(topology::capMtu).or(() -> topology.mtuMax().stream().boxed().findFirst());
     }
   }
 
@@ -69,9 +69,9 @@ final class Routing implements AutoCloseable {
     present.putAll(routes("-6"));
     var mode = topology.mode();
     var wanted = Routes.wanted(topology.peers(), topology.self().name(),
-        address -> mode == Mode.DIRECT || (mode == Mode.AUTO && topology.isNear(address)));
+        address -> mode == Mode.DIRECT || (mode == Mode.AUTO && topology.isOnLink(address)));
     if (mode == Mode.AUTO) {
-      wanted.replaceAll((network, hop) -> hop.tunnelled() ? hop : probed(network, hop.gateway(), present));
+      wanted.replaceAll((network, hop) -> hop.tunnelled() ? hop : probedHop(network, hop.gateway(), present));
     } else if (mode == Mode.WIREGUARD) {
       wanted.clear();
       topology.others().forEach(peer -> peer.podNetworks().forEach(network -> wanted.put(network, NextHop.ENCRYPTED)));
@@ -83,15 +83,15 @@ final class Routing implements AutoCloseable {
   }
 
   /** Until the probe has a result, a tunnel stays and a new route is direct, so traffic never waits for the probe. */
-  private NextHop probed(String network, String gateway, Map<String, NextHop> present) {
+  private NextHop probedHop(String network, String gateway, Map<String, NextHop> present) {
     var tunnel = new NextHop(gateway, true);
-    boolean was = tunnel.listed().equals(present.get(network));
-    boolean is = probe.pathTo(network).map(path -> path == PathProbe.Path.TUNNEL).orElse(was);
-    if (is != was) {
-      LOG.info(is ? "Direct routes to the pods {} do not work; using VXLAN" : "Using a direct route to the pods {}",
-          network);
+    boolean wasTunnelled = tunnel.asInKernel().equals(present.get(network));
+    boolean isTunnelled = probe.pathTo(network).map(path -> path == PathProbe.Path.TUNNEL).orElse(wasTunnelled);
+    if (isTunnelled != wasTunnelled) {
+      LOG.info(isTunnelled ? "Direct routes to the pods {} do not work; using VXLAN"
+          : "Using a direct route to the pods {}", network);
     }
-    return new NextHop(gateway, is);
+    return new NextHop(gateway, isTunnelled);
   }
 
   private Map<String, NextHop> routes(String family) throws IOException, InterruptedException {
@@ -100,7 +100,7 @@ final class Routing implements AutoCloseable {
 
   /** Probes the paths to this network again, and returns false if its route is missing. Thread-safe. */
   boolean checkPath(String network) throws ToolFailure, InterruptedException {
-    probe.repeat(network);
+    probe.probeNow(network);
     return !routed.contains(network) || !tools.run(
         "ip", Peer.isIpv6(network) ? "-6" : "-4", "route", "show", "proto", Routes.PROTOCOL, network).isBlank();
   }
@@ -160,7 +160,7 @@ final class Routing implements AutoCloseable {
   /** Creates this node's end of the tunnel unless it is correct, and returns whether it did. Old routes are lost. */
   private boolean createTunnel(Topology topology, Underlay underlay) throws ToolFailure, InterruptedException {
     var own = topology.ownNetwork(underlay.address());
-    if (own.isEmpty() || Tunnel.fits(topology.links(), underlay)) {
+    if (own.isEmpty() || Tunnel.isConfigured(topology.links(), underlay)) {
       return false;
     }
     repaired = true;
@@ -168,7 +168,7 @@ final class Routing implements AutoCloseable {
     if (topology.link(device).isPresent()) {
       tools.run("ip", "link", "del", device);
     }
-    for (var command : Tunnel.open(underlay, own.get())) {
+    for (var command : Tunnel.createCommands(underlay, own.get())) {
       tools.run(command.toArray(String[]::new));
     }
     return true;
@@ -176,7 +176,7 @@ final class Routing implements AutoCloseable {
 
   private void removeUnusedDevices(Topology topology) throws ToolFailure, InterruptedException {
     for (var device : topology.links().findValuesAsText("ifname")) {
-      if (Tunnel.is(device) ? topology.mode() != Mode.AUTO && topology.mode() != Mode.VXLAN
+      if (Tunnel.isTunnelDevice(device) ? topology.mode() != Mode.AUTO && topology.mode() != Mode.VXLAN
           : device.equals(WireGuard.DEVICE) && topology.mode() != Mode.WIREGUARD) {
         tools.run("ip", "link", "del", device);
       }
@@ -192,7 +192,7 @@ final class Routing implements AutoCloseable {
     try {
       probeRoutes.apply(gateways, repaired);
       repaired = false;
-      probe.follow(ownByPeer);
+      probe.setPeers(ownByPeer);
       probeFailure = "";
     } catch (IOException failed) {
       if (!failed.toString().equals(probeFailure)) {

@@ -24,7 +24,7 @@ record Topology(Mode mode, Peer self, List<Peer> peers, List<Underlay> underlays
   }
 
   /** Whether no router is between this node and the address. */
-  boolean isNear(String address) {
+  boolean isOnLink(String address) {
     return underlays.stream().filter(underlay -> Peer.sameFamily(underlay.address(), address))
         .allMatch(underlay -> underlay.reaches(address));
   }
@@ -34,7 +34,7 @@ record Topology(Mode mode, Peer self, List<Peer> peers, List<Underlay> underlays
     return self.podNetworks().stream().filter(network -> Peer.sameFamily(network, address)).findFirst();
   }
 
-  int limit(int mtu) {
+  int capMtu(int mtu) {
     return Math.min(mtu, mtuMax.orElse(mtu));
   }
 

@@ -17,11 +17,11 @@ import java.util.stream.Stream;
  */
 final class Tunnel {
   private static final String DEVICE = "keelson-vxlan";
-  private static final String DEVICE_OF_SIX = DEVICE + "6";
+  private static final String DEVICE_IPV6 = DEVICE + "6";
 
   /** The overhead of Ethernet, VXLAN, UDP and IPv4 or IPv6 headers. */
   private static final int HEADER_BYTES = 50;
-  private static final int HEADER_BYTES_OF_SIX = 70;
+  private static final int HEADER_BYTES_IPV6 = 70;
 
   private static final String ID = "1";
 
@@ -39,25 +39,25 @@ final class Tunnel {
         .flatMap(text -> IpSyntax.parse(text.strip()).stream()).map(IpSyntax::text).toList();
   }
 
-  static boolean is(String device) {
-    return device.equals(DEVICE) || device.equals(DEVICE_OF_SIX);
+  static boolean isTunnelDevice(String device) {
+    return device.equals(DEVICE) || device.equals(DEVICE_IPV6);
   }
 
   /** Returns the name of the device for nodes with addresses of this family. */
   static String device(String address) {
-    return Peer.isIpv6(address) ? DEVICE_OF_SIX : DEVICE;
+    return Peer.isIpv6(address) ? DEVICE_IPV6 : DEVICE;
   }
 
   /** Returns the MTU inside the tunnel. */
   static int mtu(Underlay underlay) {
-    return underlay.mtu() - (Peer.isIpv6(underlay.address()) ? HEADER_BYTES_OF_SIX : HEADER_BYTES);
+    return underlay.mtu() - (Peer.isIpv6(underlay.address()) ? HEADER_BYTES_IPV6 : HEADER_BYTES);
   }
 
   /**
    * Whether the device is configured correctly, according to {@code ip -d -j addr show}. If an agent stopped while it
    * created one, that device is not up.
    */
-  static boolean fits(JsonNode listing, Underlay underlay) {
+  static boolean isConfigured(JsonNode listing, Underlay underlay) {
     return listing.valueStream().anyMatch(link -> link.path("ifname").asText().equals(device(underlay.address()))
         && link.path("mtu").asInt() == mtu(underlay)
         && link.path("linkinfo").path("info_data").path(Peer.isIpv6(underlay.address()) ? "local6" : "local").asText()
@@ -70,7 +70,7 @@ final class Tunnel {
    *
    * @param podNetwork this node's pod network; its first address, which no pod gets, becomes the device's address
    */
-  static List<List<String>> open(Underlay underlay, String podNetwork) {
+  static List<List<String>> createCommands(Underlay underlay, String podNetwork) {
     var device = device(underlay.address());
     return List.of(
         List.of("ip", "link", "add", device, "address", macAddress(hop(underlay.address())), "mtu",

@@ -28,17 +28,17 @@ record Underlay(String device, String address, List<String> networks, int mtu) {
         .filter(each -> addresses.contains(each.path("local").asText()))
         .map(each -> of(link, each, routes))).toList();
     return Stream.of(false, true)
-        .flatMap(six -> all.stream().filter(each -> Peer.isIpv6(each.address()) == six).limit(1)).toList();
+        .flatMap(ipv6 -> all.stream().filter(each -> Peer.isIpv6(each.address()) == ipv6).limit(1)).toList();
   }
 
   private static Underlay of(JsonNode link, JsonNode info, JsonNode routes) {
     var device = link.path("ifname").asText();
     var address = info.path("local").asText();
-    var near = Peer.isIpv6(address) ? routes.valueStream()
+    var onLink = Peer.isIpv6(address) ? routes.valueStream()
         .filter(route -> route.path("dev").asText().equals(device) && !route.has("gateway"))
         .map(route -> route.path("dst").asText()).filter(network -> network.contains("/")) : Stream.<String>of();
     return new Underlay(device, address,
-        Stream.concat(Stream.of(address + "/" + info.path("prefixlen").asText()), near).toList(),
+        Stream.concat(Stream.of(address + "/" + info.path("prefixlen").asText()), onLink).toList(),
         link.path("mtu").asInt());
   }
 

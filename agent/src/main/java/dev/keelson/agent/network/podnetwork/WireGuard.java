@@ -63,14 +63,14 @@ final class WireGuard {
   }
 
   static int mtu(Topology topology) {
-    return topology.limit(
+    return topology.capMtu(
         topology.underlays().stream().mapToInt(Underlay::mtu).min().orElse(ETHERNET_MTU) - HEADER_BYTES);
   }
 
   /** Creates and configures the device. Returns, by node name, why a node is not a peer. */
   Map<String, String> apply(Topology topology, Collection<Node> nodes) throws ToolFailure, InterruptedException {
     try {
-      boolean fits = topology.link(DEVICE).filter(link -> link.path("mtu").asInt() == mtu(topology)
+      boolean isConfigured = topology.link(DEVICE).filter(link -> link.path("mtu").asInt() == mtu(topology)
           && link.path("flags").valueStream().anyMatch(flag -> flag.asText().equals("UP"))).isPresent();
       if (topology.link(DEVICE).isEmpty()) {
         create();
@@ -80,9 +80,9 @@ final class WireGuard {
       var causes = new HashMap<String, String>();
       var configuration = "[Interface]\nPrivateKey = " + (KEY.matcher(stored).matches() ? stored : newKey())
           + "\nListenPort = " + PORT + "\n" + peers(topology, nodes, dump, causes);
-      tools.feed(configuration, "wg", "syncconf", DEVICE, "/dev/stdin");
-      if (!fits) {
-        tools.feed(topology.self().podNetworks().stream()
+      tools.runWithInput(configuration, "wg", "syncconf", DEVICE, "/dev/stdin");
+      if (!isConfigured) {
+        tools.runWithInput(topology.self().podNetworks().stream()
             .map(network -> "addr replace " + Tunnel.ownAddress(network) + (Peer.isIpv6(network) ? "/128 nodad" : "/32")
                 + " dev " + DEVICE + "\n").collect(Collectors.joining())
             + "link set " + DEVICE + " mtu " + mtu(topology) + " up\n", "ip", "-batch", "-");

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
  */
 final class WireGuardEndpoints {
   /** The longest lifetime of a session. Keepalives make a live peer renew it earlier. */
-  private static final Duration SILENCE_MAX = Duration.ofMinutes(3);
+  private static final Duration SILENCE_TIMEOUT = Duration.ofMinutes(3);
   /** How long each endpoint is tried: enough for several handshake attempts. */
-  private static final Duration TRIAL = Duration.ofSeconds(20);
+  private static final Duration TRIAL_PERIOD = Duration.ofSeconds(20);
   private static final String NONE = "(none)";
 
   /** A peer as the device has it. */
@@ -41,7 +41,7 @@ final class WireGuardEndpoints {
     var internal = own.stream().flatMap(address -> peer.gateway(address).stream()).limit(1).toList();
     var external = peerExternal.stream()
         .filter(address -> own.stream().anyMatch(each -> Peer.sameFamily(each, address))).limit(2).toList();
-    boolean near = internal.stream().anyMatch(topology::isNear) || external.stream().anyMatch(ownExternal::contains);
+    boolean near = internal.stream().anyMatch(topology::isOnLink) || external.stream().anyMatch(ownExternal::contains);
     return (near ? Stream.of(internal, external) : Stream.of(external, internal)).flatMap(List::stream).distinct()
         .map(address -> (Peer.isIpv6(address) ? "[" + address + "]" : address) + ":" + WireGuard.PORT).toList();
   }
@@ -58,11 +58,11 @@ final class WireGuardEndpoints {
   private Optional<String> change(String key, List<String> candidates, Observed seen, Instant now) {
     var before = tracked.get(key);
     var deadline = before != null && before.receivedBytes() == seen.receivedBytes() ? before.deadline()
-        : now.plus(seen.receivedBytes() == 0 ? TRIAL : SILENCE_MAX);
+        : now.plus(seen.receivedBytes() == 0 ? TRIAL_PERIOD : SILENCE_TIMEOUT);
     int index = candidates.indexOf(seen.endpoint());
     boolean moved = index < 0 && before != null && before.candidates().contains(seen.endpoint());
     boolean replace = !candidates.isEmpty() && (seen.endpoint().equals(NONE) || moved || !now.isBefore(deadline));
-    tracked.put(key, new Tracked(candidates, seen.receivedBytes(), replace ? now.plus(TRIAL) : deadline));
+    tracked.put(key, new Tracked(candidates, seen.receivedBytes(), replace ? now.plus(TRIAL_PERIOD) : deadline));
     return replace ? Optional.of(candidates.get((index + 1) % candidates.size()))
         .filter(next -> !next.equals(seen.endpoint())) : Optional.empty();
   }

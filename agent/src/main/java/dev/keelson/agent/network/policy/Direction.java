@@ -14,16 +14,16 @@ enum Direction {
 
   private final PolicyType type;
   private final String word;
-  private final String own;
-  private final String other;
+  private final String podField;
+  private final String peerField;
 
   record Rule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> ports) {}
 
-  Direction(PolicyType type, String word, String own, String other) {
+  Direction(PolicyType type, String word, String podField, String peerField) {
     this.type = type;
     this.word = word;
-    this.own = own;
-    this.other = other;
+    this.podField = podField;
+    this.peerField = peerField;
   }
 
   /** Returns the value in {@code policyTypes}. */
@@ -37,13 +37,13 @@ enum Direction {
   }
 
   /** Returns the packet field that has the pod's address. */
-  String own() {
-    return own;
+  String podField() {
+    return podField;
   }
 
   /** Returns the packet field that has the peer's address. */
-  String other() {
-    return other;
+  String peerField() {
+    return peerField;
   }
 
   /** Returns the addresses of a pod that the API does not list, such as link-local and multicast ones. */

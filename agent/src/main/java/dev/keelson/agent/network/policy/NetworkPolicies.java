@@ -48,7 +48,7 @@ public final class NetworkPolicies implements AutoCloseable {
   private final TypedInformer<Node> nodes;
   private final Tables tables;
   private final RefusedPolicies refused;
-  private final RuleSync rounds;
+  private final RuleSync ruleSync;
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
 
   /** Pods are only watched if there are network policies. */
@@ -63,7 +63,7 @@ public final class NetworkPolicies implements AutoCloseable {
     this.tables = new Tables(settings.tools());
     this.refused = new RefusedPolicies(reporter);
     this.policies = TypedInformer.start(client, NetworkPolicy.TYPE, Selection.ALL, random);
-    this.rounds = new RuleSync("network policies", new Writing(), RESYNC_PERIOD, clock, reporter);
+    this.ruleSync = new RuleSync("network policies", new SyncWork(), RESYNC_PERIOD, clock, reporter);
   }
 
   /**
@@ -77,17 +77,17 @@ public final class NetworkPolicies implements AutoCloseable {
     var started = new NetworkPolicies(settings, client, nodes, clock, random, reporter);
     started.policies.listen((before, after) -> {
       if (!before.map(NetworkPolicy::spec).equals(after.map(NetworkPolicy::spec))) {
-        started.rounds.requestSync();
+        started.ruleSync.requestSync();
       }
     });
     nodes.listen((before, after) -> {
       if (!before.map(ProtectedNode::of).equals(after.map(ProtectedNode::of))
           || !before.map(ClusterNetwork::of).equals(after.map(ClusterNetwork::of))) {
-        started.rounds.requestSync();
+        started.ruleSync.requestSync();
       }
     });
-    started.rounds.requestSync();
-    started.rounds.begin(CompletableFuture.allOf(started.policies.synced(), nodes.synced()));
+    started.ruleSync.requestSync();
+    started.ruleSync.begin(CompletableFuture.allOf(started.policies.synced(), nodes.synced()));
     return started;
   }
 
@@ -96,7 +96,7 @@ public final class NetworkPolicies implements AutoCloseable {
     return ready;
   }
 
-  private final class Writing implements RuleSync.Work {
+  private final class SyncWork implements RuleSync.Work {
     private int resyncs;
 
     @Override
@@ -106,7 +106,7 @@ public final class NetworkPolicies implements AutoCloseable {
       if (protectedNode.isEmpty()) {
         return;
       }
-      var podsByNamespace = all.isEmpty() ? PodsByNamespace.EMPTY : known().podsByNamespace();
+      var podsByNamespace = all.isEmpty() ? PodsByNamespace.EMPTY : awaitPods().podsByNamespace();
       Function<List<NetworkPolicy>, List<RuleSet>> rules = some -> Stream.of(Family.values())
           .filter(family -> family == Family.IPV4 || Files.exists(IPV6))
           .map(family -> PolicyRules.of(some, podsByNamespace, protectedNode.get(), family)).toList();
@@ -156,14 +156,14 @@ public final class NetworkPolicies implements AutoCloseable {
     }
   }
 
-  private PolicyPods known() throws InterruptedException {
+  private PolicyPods awaitPods() throws InterruptedException {
     if (pods.get().isEmpty()) {
-      pods.set(Optional.of(PolicyPods.start(client, random, rounds::requestSync)));
+      pods.set(Optional.of(PolicyPods.start(client, random, ruleSync::requestSync)));
     }
-    var book = pods.get().get();
+    var watched = pods.get().get();
     try {
-      book.synced().get();
-      return book;
+      watched.synced().get();
+      return watched;
     } catch (ExecutionException impossible) {
       throw new IllegalStateException(impossible); // Informers retry without limit.
     }
@@ -171,7 +171,7 @@ public final class NetworkPolicies implements AutoCloseable {
 
   @Override
   public void close() {
-    rounds.close();
+    ruleSync.close();
     policies.close();
     pods.get().ifPresent(PolicyPods::close);
   }

@@ -19,22 +19,22 @@ final class PodsByNamespace {
   static final PodsByNamespace EMPTY = new PodsByNamespace(Map.of(), List.of());
 
   private final Map<String, Map<String, String>> namespaces;
-  private final Map<String, List<PolicyPod>> members;
+  private final Map<String, List<PolicyPod>> pods;
 
   /** @param namespaces the labels of each namespace */
-  PodsByNamespace(Map<String, Map<String, String>> namespaces, Collection<PolicyPod> members) {
+  PodsByNamespace(Map<String, Map<String, String>> namespaces, Collection<PolicyPod> pods) {
     this.namespaces = namespaces;
-    this.members = members.stream()
-        .collect(Collectors.groupingBy(member -> member.key().namespace(), TreeMap::new, Collectors.toList()));
+    this.pods = pods.stream()
+        .collect(Collectors.groupingBy(pod -> pod.key().namespace(), TreeMap::new, Collectors.toList()));
   }
 
   /** Returns the node's pods, the newest first. */
   Stream<PolicyPod> onNode(String node) {
-    return all().filter(member -> member.node().equals(node)).sorted(YOUNGEST_FIRST);
+    return all().filter(pod -> pod.node().equals(node)).sorted(YOUNGEST_FIRST);
   }
 
   Stream<PolicyPod> all() {
-    return members.values().stream().flatMap(List::stream);
+    return pods.values().stream().flatMap(List::stream);
   }
 
   Stream<PolicyPod> selected(NetworkPolicy policy) {
@@ -52,6 +52,6 @@ final class PodsByNamespace {
   }
 
   private Stream<PolicyPod> matching(String namespace, LabelSelector selector) {
-    return members.getOrDefault(namespace, List.of()).stream().filter(member -> selector.matches(member.labels()));
+    return pods.getOrDefault(namespace, List.of()).stream().filter(pod -> selector.matches(pod.labels()));
   }
 }

@@ -2,7 +2,7 @@ package dev.keelson.agent.network.policy;
 
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.address.Protocols;
-import dev.keelson.agent.network.firewall.Container;
+import dev.keelson.agent.network.firewall.NftSet;
 import dev.keelson.agent.network.firewall.RuleSetBuilder;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.networking.v1.IPBlock;
@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * elements of sets, so a started or deleted pod only changes an element.
  */
 final class PolicyChain {
-  private static final Container PODS = Container.set("ADDRESS");
-  private static final Container PODS_WITH_PORTS = Container.set("ADDRESS . inet_proto . inet_service");
+  private static final NftSet PODS = NftSet.set("ADDRESS");
+  private static final NftSet PODS_WITH_PORTS = NftSet.set("ADDRESS . inet_proto . inet_service");
   /** Limits memory, because each rule may have a set of all pods of the cluster. */
   private static final int RULES_MAX = 1_000;
 
@@ -61,25 +61,25 @@ final class PolicyChain {
     return "jump " + name;
   }
 
-  private List<String> rules(Direction.Rule rule, String part) {
+  private List<String> rules(Direction.Rule rule, String setName) {
     var rules = new ArrayList<String>();
-    for (var peers : peers(rule.peers(), part)) {
-      ports(rule, part).forEach(ports -> rules.add(peers + ports + "accept"));
+    for (var peers : peers(rule.peers(), setName)) {
+      ports(rule, setName).forEach(ports -> rules.add(peers + ports + "accept"));
     }
     return rules;
   }
 
   /** Returns one match for all selected pods and one for each IP block. Without peers, everything matches. */
-  private List<String> peers(List<NetworkPolicyPeer> peers, String part) {
+  private List<String> peers(List<NetworkPolicyPeer> peers, String setName) {
     if (peers.isEmpty()) {
       return List.of("");
     }
     var conditions = new ArrayList<String>();
     if (peers.stream().anyMatch(peer -> !peer.hasIpBlock())) {
-      ruleSetBuilder.container(part, PODS);
-      named(peers).flatMap(member -> member.addresses(ruleSetBuilder.family()).stream())
-          .forEach(address -> ruleSetBuilder.put(part, address));
-      conditions.add(ip + " " + direction.other() + " @" + part + " ");
+      ruleSetBuilder.container(setName, PODS);
+      selectedPods(peers).flatMap(pod -> pod.addresses(ruleSetBuilder.family()).stream())
+          .forEach(address -> ruleSetBuilder.put(setName, address));
+      conditions.add(ip + " " + direction.peerField() + " @" + setName + " ");
     }
     peers.stream().map(NetworkPolicyPeer::ipBlock)
         .filter(block -> block.isPresent() && network(block.cidr()).family() == ruleSetBuilder.family())
@@ -87,12 +87,12 @@ final class PolicyChain {
     return conditions;
   }
 
-  private Stream<PolicyPod> named(List<NetworkPolicyPeer> peers) {
+  private Stream<PolicyPod> selectedPods(List<NetworkPolicyPeer> peers) {
     return peers.stream().filter(peer -> !peer.hasIpBlock()).flatMap(peer -> podsByNamespace.selected(namespace, peer));
   }
 
   private String block(IPBlock block) {
-    var side = ip + " " + direction.other() + " ";
+    var side = ip + " " + direction.peerField() + " ";
     var exceptions = Network.withoutOverlaps(block.except().stream().map(PolicyChain::network).toList())
         .stream().filter(network -> network.family() == ruleSetBuilder.family()).map(Network::toString).toList();
     // One set for all exceptions, because the kernel takes at most 128 expressions in a rule.
@@ -106,44 +106,44 @@ final class PolicyChain {
   }
 
   /** Returns one match for each protocol and one for named ports. Without ports, everything matches. */
-  private List<String> ports(Direction.Rule rule, String part) {
+  private List<String> ports(Direction.Rule rule, String setName) {
     if (rule.ports().isEmpty()) {
       return List.of("");
     }
-    var whole = new ArrayList<String>();
+    var allPortProtocols = new ArrayList<String>();
     var ranges = new TreeMap<String, PortRanges>();
     boolean names = false;
     for (var port : rule.ports()) {
       var protocol = Protocols.lowerCase(port.protocolText());
       var number = port.port().orElse(null);
       if (number == null) {
-        whole.add(protocol);
+        allPortProtocols.add(protocol);
       } else if (number.isText()) {
         names = true;
-        put(rule, part + "/ports", number.toString(), protocol);
+        addNamedPort(rule, setName + "/ports", number.toString(), protocol);
       } else {
         ranges.computeIfAbsent(protocol, _ -> new PortRanges())
             .add(number.intValue(), port.endPort().orElse(number.intValue()));
       }
     }
     var conditions = new ArrayList<String>();
-    whole.stream().distinct().sorted().forEach(protocol -> conditions.add("meta l4proto " + protocol + " "));
+    allPortProtocols.stream().distinct().sorted().forEach(protocol -> conditions.add("meta l4proto " + protocol + " "));
     ranges.forEach((protocol, ports) -> conditions.add(protocol + " dport " + ports + " "));
     if (names) {
-      conditions.add(ip + " daddr . meta l4proto . th dport @" + part + "/ports ");
+      conditions.add(ip + " daddr . meta l4proto . th dport @" + setName + "/ports ");
     }
     return conditions;
   }
 
   /** Resolves a named port in the destination pods: the policy's own for ingress, the peers for egress. */
-  private void put(Direction.Rule rule, String set, String port, String protocol) {
-    Supplier<Stream<PolicyPod>> asked = () -> direction == Direction.INGRESS
+  private void addNamedPort(Direction.Rule rule, String set, String port, String protocol) {
+    Supplier<Stream<PolicyPod>> destinations = () -> direction == Direction.INGRESS
         ? podsByNamespace.selected(policy)
-        : rule.peers().isEmpty() ? podsByNamespace.all() : named(rule.peers());
+        : rule.peers().isEmpty() ? podsByNamespace.all() : selectedPods(rule.peers());
     ruleSetBuilder.container(set, PODS_WITH_PORTS);
-    asked.get().forEach(member -> member.ports().stream()
+    destinations.get().forEach(pod -> pod.ports().stream()
         .filter(each -> each.name().equals(port) && each.protocol().equals(protocol))
-        .forEach(each -> member.addresses(ruleSetBuilder.family()).forEach(address ->
+        .forEach(each -> pod.addresses(ruleSetBuilder.family()).forEach(address ->
             ruleSetBuilder.put(set, address + " . " + protocol + " . " + each.number()))));
   }
 }

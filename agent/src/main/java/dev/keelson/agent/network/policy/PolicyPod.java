@@ -28,7 +28,7 @@ record PolicyPod(ObjectKey key, String created, String node, Map<String, String>
     var status = pod.status();
     var addresses = status.podIPs().stream()
         .flatMap(ip -> IpSyntax.parse(ip.ip()).stream()).map(IpSyntax::text).distinct().toList();
-    if (spec.hostNetwork() || addresses.isEmpty() || PodPhases.isEnded(pod)) {
+    if (spec.hostNetwork() || addresses.isEmpty() || PodPhases.isTerminal(pod)) {
       return Optional.empty();
     }
     return Optional.of(new PolicyPod(ObjectKey.of(pod), pod.metadata().creationTimestampText(),

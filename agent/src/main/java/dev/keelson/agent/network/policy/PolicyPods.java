@@ -17,33 +17,35 @@ import java.util.random.RandomGenerator;
 final class PolicyPods implements AutoCloseable {
   private final TypedInformer<Pod> pods;
   private final TypedInformer<Namespace> namespaces;
-  private final Map<ObjectKey, PolicyPod> members = new ConcurrentHashMap<>();
+  private final Map<ObjectKey, PolicyPod> policyPods = new ConcurrentHashMap<>();
   private final Map<String, Map<String, String>> labels = new ConcurrentHashMap<>();
   private final Runnable onChange;
 
   private PolicyPods(ApiClient client, RandomGenerator random, Runnable onChange) {
     this.onChange = onChange;
-    pods = TypedInformer.start(client, Pod.TYPE, Selection.ALL, random, PodNetworking::retainIn);
+    pods = TypedInformer.start(client, Pod.TYPE, Selection.ALL, random, PodNetworking::trim);
     namespaces = TypedInformer.start(client, Namespace.TYPE, Selection.ALL, random);
   }
 
   /** @param onChange runs after each change that may affect policies */
   static PolicyPods start(ApiClient client, RandomGenerator random, Runnable onChange) {
-    var book = new PolicyPods(client, random, onChange);
-    book.pods.listen((before, after) -> book.podChanged(ObjectKey.of(after.or(() -> before).orElseThrow()), after));
-    book.namespaces.listen((before, after) -> book.name(after.or(() -> before).orElseThrow().name(), after));
-    return book;
+    var started = new PolicyPods(client, random, onChange);
+    started.pods.listen((before, after) -> started.podChanged(ObjectKey.of(after.or(() -> before).orElseThrow()),
+        after));
+    started.namespaces.listen((before, after) -> started.namespaceChanged(after.or(() -> before).orElseThrow().name(),
+        after));
+    return started;
   }
 
   private void podChanged(ObjectKey key, Optional<Pod> pod) {
     var now = pod.flatMap(PolicyPod::of);
-    var before = Optional.ofNullable(now.isPresent() ? members.put(key, now.get()) : members.remove(key));
+    var before = Optional.ofNullable(now.isPresent() ? policyPods.put(key, now.get()) : policyPods.remove(key));
     if (!before.equals(now)) {
       onChange.run();
     }
   }
 
-  private void name(String namespace, Optional<Namespace> object) {
+  private void namespaceChanged(String namespace, Optional<Namespace> object) {
     var now = object.map(each -> each.metadata().labels());
     var before = Optional.ofNullable(now.isPresent() ? labels.put(namespace, now.get()) : labels.remove(namespace));
     if (!before.equals(now)) {
@@ -56,7 +58,7 @@ final class PolicyPods implements AutoCloseable {
   }
 
   PodsByNamespace podsByNamespace() {
-    return new PodsByNamespace(Map.copyOf(labels), members.values());
+    return new PodsByNamespace(Map.copyOf(labels), policyPods.values());
   }
 
   @Override

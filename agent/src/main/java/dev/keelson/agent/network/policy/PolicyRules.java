@@ -1,7 +1,7 @@
 package dev.keelson.agent.network.policy;
 
-import dev.keelson.agent.network.firewall.Container;
 import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.agent.network.firewall.NftSet;
 import dev.keelson.agent.network.firewall.RuleSet;
 import dev.keelson.agent.network.firewall.RuleSetBuilder;
 import dev.keelson.agent.network.firewall.SelfTestMark;
@@ -20,14 +20,14 @@ import java.util.Map;
  */
 final class PolicyRules {
   private static final String TABLE = "keelson-policies";
-  private static final Container VERDICTS = Container.map("ADDRESS : verdict");
+  private static final NftSet VERDICTS = NftSet.map("ADDRESS : verdict");
 
-  private final RuleSetBuilder draft;
+  private final RuleSetBuilder builder;
   private final PodsByNamespace podsByNamespace;
   private final Map<Direction, Map<ObjectKey, List<NetworkPolicy>>> isolating = new HashMap<>();
 
-  private PolicyRules(RuleSetBuilder draft, PodsByNamespace podsByNamespace) {
-    this.draft = draft;
+  private PolicyRules(RuleSetBuilder builder, PodsByNamespace podsByNamespace) {
+    this.builder = builder;
     this.podsByNamespace = podsByNamespace;
   }
 
@@ -37,64 +37,65 @@ final class PolicyRules {
     var rules = new PolicyRules(new RuleSetBuilder(TABLE, family), podsByNamespace);
     if (!policies.isEmpty()) {
       var sorted = policies.stream().sorted(Comparator.comparing(ObjectKey::of)).toList();
-      var here = podsByNamespace.onNode(protectedNode.node()).toList();
+      var localPods = podsByNamespace.onNode(protectedNode.node()).toList();
       for (var direction : Direction.values()) {
-        rules.find(direction, sorted);
-        rules.frame(direction, protectedNode, here);
-        here.forEach(member -> rules.guard(direction, member));
+        rules.findIsolatedPods(direction, sorted);
+        rules.addBaseChain(direction, protectedNode, localPods);
+        localPods.forEach(pod -> rules.addPodVerdicts(direction, pod));
       }
     }
-    return rules.draft.build();
+    return rules.builder.build();
   }
 
   /**
    * Adds the base chain. Replies and related packets pass. Each packet in the original direction is checked, so that a
    * new policy cuts the connections that it does not allow.
    */
-  private void frame(Direction direction, ProtectedNode protectedNode, List<PolicyPod> here) {
+  private void addBaseChain(Direction direction, ProtectedNode protectedNode, List<PolicyPod> localPods) {
     var pods = direction.word() + "-pods";
-    draft.container(pods, VERDICTS);
-    var side = draft.family().ip() + " " + direction.own() + " ";
+    builder.container(pods, VERDICTS);
+    var side = builder.family().ip() + " " + direction.podField() + " ";
     var rules = new ArrayList<>(List.of("ct direction reply accept", "ct state related accept"));
-    if (draft.family() == Family.IPV6) { // allowed like ARP, which never reaches this chain
+    if (builder.family() == Family.IPV6) { // allowed like ARP, which never reaches this chain
       rules.add("icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept");
     }
     rules.add(side + "vmap @" + pods);
     rules.add("meta mark " + SelfTestMark.VALUE + " accept");
     // A pod that has just got its address is blocked until its policies are known here.
-    protectedNode.exclusiveNetworks(draft.family(), here).forEach(network -> rules.add(side + network + " drop"));
+    protectedNode.exclusiveNetworks(builder.family(), localPods)
+        .forEach(network -> rules.add(side + network + " drop"));
     // Drop the addresses by which pods on one bridge reach each other and that no policy can name.
-    if (here.stream().anyMatch(member -> isIsolated(direction, member))) {
-      direction.unlistedAddresses(draft.family()).forEach(network -> rules.add(side + network + " drop"));
+    if (localPods.stream().anyMatch(pod -> isIsolated(direction, pod))) {
+      direction.unlistedAddresses(builder.family()).forEach(network -> rules.add(side + network + " drop"));
     }
     // A packet that one direction's base chain accepts still passes through the other's.
-    draft.baseChain(direction.word(), "filter hook forward priority 0", rules);
+    builder.baseChain(direction.word(), "filter hook forward priority 0", rules);
   }
 
-  private void find(Direction direction, List<NetworkPolicy> policies) {
+  private void findIsolatedPods(Direction direction, List<NetworkPolicy> policies) {
     var found = new HashMap<ObjectKey, List<NetworkPolicy>>();
     policies.stream().filter(direction::isIsolatedBy).forEach(policy -> podsByNamespace.selected(policy)
-        .forEach(member -> found.computeIfAbsent(member.key(), _ -> new ArrayList<>()).add(policy)));
+        .forEach(pod -> found.computeIfAbsent(pod.key(), _ -> new ArrayList<>()).add(policy)));
     isolating.put(direction, found);
   }
 
-  private boolean isIsolated(Direction direction, PolicyPod member) {
-    return isolating.getOrDefault(direction, Map.of()).containsKey(member.key());
+  private boolean isIsolated(Direction direction, PolicyPod pod) {
+    return isolating.getOrDefault(direction, Map.of()).containsKey(pod.key());
   }
 
-  private void guard(Direction direction, PolicyPod member) {
-    var policies = isolating.getOrDefault(direction, Map.of()).getOrDefault(member.key(), List.of());
-    for (var address : member.addresses(draft.family())) {
-      draft.put(direction.word() + "-pods", address, policies.isEmpty() ? "accept"
-          : draft.chain(ChainName.of(direction, address), () -> chain(direction, address, policies)));
+  private void addPodVerdicts(Direction direction, PolicyPod pod) {
+    var policies = isolating.getOrDefault(direction, Map.of()).getOrDefault(pod.key(), List.of());
+    for (var address : pod.addresses(builder.family())) {
+      builder.put(direction.word() + "-pods", address, policies.isEmpty() ? "accept"
+          : builder.chain(ChainName.of(direction, address), () -> chain(direction, address, policies)));
     }
   }
 
   /** Returns a pod's rules: accept the pod itself, possibly through a service, then apply its policies, then drop. */
   private List<String> chain(Direction direction, String address, List<NetworkPolicy> policies) {
     var rules = new ArrayList<String>();
-    rules.add(draft.family().ip() + " " + direction.other() + " " + address + " accept");
-    policies.forEach(policy -> rules.add(new PolicyChain(draft, direction, policy, podsByNamespace).write()));
+    rules.add(builder.family().ip() + " " + direction.peerField() + " " + address + " accept");
+    policies.forEach(policy -> rules.add(new PolicyChain(builder, direction, policy, podsByNamespace).write()));
     rules.add("drop");
     return rules;
   }

@@ -1,7 +1,7 @@
 package dev.keelson.agent.network.policy;
 
 import dev.keelson.agent.linux.tool.ToolFailure;
-import dev.keelson.agent.network.firewall.Culprits;
+import dev.keelson.agent.network.firewall.RuleBisector;
 import dev.keelson.agent.network.firewall.RuleReporter;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.selector.LabelSelector;
@@ -30,18 +30,19 @@ final class RefusedPolicies {
 
   /** Returns the policies to enforce, with each refused one replaced by a policy that allows nothing. */
   List<NetworkPolicy> effective(Collection<NetworkPolicy> policies) {
-    var still = policies.stream().filter(policy -> policy.spec().equals(specs.get(ObjectKey.of(policy))))
+    var stillRefused = policies.stream().filter(policy -> policy.spec().equals(specs.get(ObjectKey.of(policy))))
         .map(ObjectKey::of).collect(Collectors.toSet());
-    specs.keySet().retainAll(still);
-    return policies.stream().map(policy -> still.contains(ObjectKey.of(policy)) ? closed(policy) : policy).toList();
+    specs.keySet().retainAll(stillRefused);
+    return policies.stream().map(policy -> stillRefused.contains(ObjectKey.of(policy)) ? denyAll(policy) : policy)
+        .toList();
   }
 
   /** Finds the policies that fail the trial, after the rules of all have failed. */
-  void find(Collection<NetworkPolicy> policies, Culprits.Trial<NetworkPolicy> trial)
+  void find(Collection<NetworkPolicy> policies, RuleBisector.Trial<NetworkPolicy> trial)
       throws ToolFailure, InterruptedException {
-    var open = policies.stream().filter(policy -> !specs.containsKey(ObjectKey.of(policy)))
+    var candidates = policies.stream().filter(policy -> !specs.containsKey(ObjectKey.of(policy)))
         .sorted(Comparator.comparing(policy -> policy.metadata().creationTimestampText())).toList();
-    Culprits.find(open, trial).forEach((policy, cause) -> {
+    RuleBisector.find(candidates, trial).forEach((policy, cause) -> {
       specs.put(ObjectKey.of(policy), policy.spec());
       reporter.warn(NetworkPolicy.TYPE, policy, "FailedToWriteRules",
           "The policy isolates its pods on this node, but allows no traffic: " + cause);
@@ -55,9 +56,9 @@ final class RefusedPolicies {
     return any;
   }
 
-  private static NetworkPolicy closed(NetworkPolicy policy) {
-    var closed = NetworkPolicy.empty().setMetadata(policy.metadata());
-    var spec = closed.editSpec();
+  private static NetworkPolicy denyAll(NetworkPolicy policy) {
+    var replacement = NetworkPolicy.empty().setMetadata(policy.metadata());
+    var spec = replacement.editSpec();
     if (hasReadableSelector(policy)) {
       spec.setPodSelector(policy.spec().podSelector());
     } else {
@@ -65,7 +66,7 @@ final class RefusedPolicies {
     }
     spec.setPolicyTypes(
         Stream.of(Direction.values()).filter(each -> each.isIsolatedBy(policy)).map(Direction::type).toList());
-    return closed;
+    return replacement;
   }
 
   /** A policy with an invalid selector may be meant for any pod of its namespace. */

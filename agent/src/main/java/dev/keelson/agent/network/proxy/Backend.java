@@ -13,7 +13,7 @@ public interface Backend {
   void apply(PlanChange change) throws ToolFailure, InterruptedException;
 
   /** Throws if the kernel would refuse the rules of these services. Changes nothing. */
-  void check(NodeLocation place, Map<ObjectKey, List<PortPlan>> services) throws ToolFailure, InterruptedException;
+  void check(NodeLocation location, Map<ObjectKey, List<PortPlan>> services) throws ToolFailure, InterruptedException;
 
   /** Writes all rules again, in case somebody else has changed them. */
   void rewrite() throws ToolFailure, InterruptedException;

@@ -28,7 +28,7 @@ record Conntrack(Tools tools) {
    * or reaches another endpoint. A client that only waits for a response would never send one, so a challenge packet
    * provokes it.
    */
-  void forget(List<String> flow) throws InterruptedException {
+  void deleteEntries(List<String> flow) throws InterruptedException {
     try {
       var deleted = tools.run(Stream.concat(Stream.of("conntrack"), flow.stream()).toArray(String[]::new));
       TrackedConnection.parse(deleted).filter(TrackedConnection::established).forEach(this::challenge);
@@ -43,7 +43,7 @@ record Conntrack(Tools tools) {
 
   private void challenge(TrackedConnection connection) {
     try {
-      tools.inside(() -> {
+      tools.runInNamespace(() -> {
         RawIp.send(connection.client().getAddress(), connection.challenge());
         return connection;
       });
@@ -65,12 +65,12 @@ record Conntrack(Tools tools) {
       }
     }
     for (var endpoint : used) {
-      forget(words(List.of("-D"), selection, "--reply-src", endpoint.getAddress().getHostAddress(),
+      deleteEntries(words(List.of("-D"), selection, "--reply-src", endpoint.getAddress().getHostAddress(),
           "--reply-port-src", Integer.toString(endpoint.getPort())));
     }
   }
 
-  private static List<String> words(List<String> command, List<String> selection, String... further) {
-    return Stream.of(command, selection, List.of(further)).flatMap(List::stream).toList();
+  private static List<String> words(List<String> command, List<String> selection, String... extra) {
+    return Stream.of(command, selection, List.of(extra)).flatMap(List::stream).toList();
   }
 }

@@ -29,7 +29,7 @@ final class DepartedServers implements AutoCloseable {
   static final Duration GRACE = Duration.ofSeconds(20);
 
   /** Long enough for one retransmission of a SYN. */
-  private static final Duration PROBE_MAX = Duration.ofMillis(1500);
+  private static final Duration PROBE_TIMEOUT = Duration.ofMillis(1500);
 
   private final Duration grace;
   private final Flows flows;
@@ -37,7 +37,7 @@ final class DepartedServers implements AutoCloseable {
 
   /** Deletes the conntrack entries that these arguments select. */
   interface Flows {
-    void forget(List<String> flow) throws InterruptedException;
+    void deleteEntries(List<String> flow) throws InterruptedException;
   }
 
   DepartedServers(Duration grace, Flows flows) {
@@ -73,8 +73,8 @@ final class DepartedServers implements AutoCloseable {
         probed = true;
         return isUp(server) ? Next.after(grace) : Next.now();
       }
-      for (var flow : StaleFlows.to(plan, server)) {
-        flows.forget(flow);
+      for (var flow : StaleFlows.toEndpoint(plan, server)) {
+        flows.deleteEntries(flow);
       }
       return Next.done();
     }
@@ -82,7 +82,7 @@ final class DepartedServers implements AutoCloseable {
 
   /** Whether the server's kernel responds, which does not depend on the load. */
   private static boolean isUp(ProxyEndpoint server) {
-    try (var _ = GoDialer.connect(server.address(), server.port(), PROBE_MAX)) {
+    try (var _ = GoDialer.connect(server.address(), server.port(), PROBE_TIMEOUT)) {
       return true;
     } catch (IOException failed) {
       return failed instanceof ConnectException;

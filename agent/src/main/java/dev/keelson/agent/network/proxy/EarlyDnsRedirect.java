@@ -28,7 +28,7 @@ public final class EarlyDnsRedirect {
         add rule %1$s keelson-reserved output %1$s daddr %2$s meta l4proto { tcp, udp } th dport 53 dnat to %3$s
         """.formatted(Family.of(address).ip(), address, new ProxyEndpoint(address, server.getPort(), true));
     try {
-      tools.feed(script, "nft", "-f", "-");
+      tools.runWithInput(script, "nft", "-f", "-");
     } catch (ToolFailure refused) {
       LOG.debug("DNS is not redirected before the proxy starts: {}", refused.getMessage());
     }

@@ -32,11 +32,11 @@ public final class HealthPort implements AutoCloseable {
   private static final int CLIENTS_MAX = 100;
 
   /** The delay between attempts to bind a port that is in use. */
-  private static final Duration PAUSE = Duration.ofSeconds(2);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
   private final InetSocketAddress address;
-  private final Function<String, Answer> answers;
-  private final Worker opener = Workers.SYSTEM.named("health port opener").firstAfter(PAUSE).build(this::retry);
+  private final Function<String, Response> handler;
+  private final Worker opener = Workers.SYSTEM.named("health port opener").firstAfter(RETRY_DELAY).build(this::retry);
   private Optional<ServerSocket> connections = Optional.empty();
   private boolean closed;
 
@@ -46,14 +46,15 @@ public final class HealthPort implements AutoCloseable {
    * @param status such as {@code 200 OK}
    * @param headers the header lines, each ending with CRLF
    */
-  public record Answer(String status, String headers, String body) {
-    static Answer json(boolean well, String headers, String body) {
-      return new Answer(well ? "200 OK" : "503 Service Unavailable",
+  public record Response(String status, String headers, String body) {
+    static Response json(boolean healthy, String headers, String body) {
+      return new Response(healthy ? "200 OK" : "503 Service Unavailable",
           "Content-Type: application/json\r\nX-Content-Type-Options: nosniff\r\n" + headers, body);
     }
 
-    public static Answer text(String status, String body) {
-      return new Answer(status, "Content-Type: text/plain; charset=utf-8\r\nX-Content-Type-Options: nosniff\r\n", body);
+    public static Response text(String status, String body) {
+      return new Response(status, "Content-Type: text/plain; charset=utf-8\r\nX-Content-Type-Options: nosniff\r\n",
+          body);
     }
 
     byte[] bytes() {
@@ -62,14 +63,14 @@ public final class HealthPort implements AutoCloseable {
     }
   }
 
-  private HealthPort(InetSocketAddress address, Function<String, Answer> answers) {
+  private HealthPort(InetSocketAddress address, Function<String, Response> handler) {
     this.address = address;
-    this.answers = answers;
+    this.handler = handler;
   }
 
-  /** Starts listening, or retries in the background if the port is in use. {@code answers} responds to each path. */
-  public static HealthPort open(InetSocketAddress address, Function<String, Answer> answers) {
-    var port = new HealthPort(address, answers);
+  /** Starts listening, or retries in the background if the port is in use. {@code handler} responds to each path. */
+  public static HealthPort open(InetSocketAddress address, Function<String, Response> handler) {
+    var port = new HealthPort(address, handler);
     try {
       port.listen();
     } catch (IOException taken) {
@@ -84,7 +85,7 @@ public final class HealthPort implements AutoCloseable {
     if (!closed) {
       var opened = new ServerSocket(address.getPort(), 0, address.getAddress());
       connections = Optional.of(opened);
-      new Acceptor(opened, CLIENTS_MAX, Acceptor.within(TIMEOUT, this::serve))
+      new Acceptor(opened, CLIENTS_MAX, Acceptor.withTimeout(TIMEOUT, this::serve))
           .start("health port");
     }
   }
@@ -93,9 +94,9 @@ public final class HealthPort implements AutoCloseable {
     try {
       listen();
       return Next.done();
-    } catch (IOException still) {
-      LOG.debug("Still cannot listen on {}: {}", address, still.getMessage());
-      return Next.after(PAUSE);
+    } catch (IOException inUse) {
+      LOG.debug("Still cannot listen on {}: {}", address, inUse.getMessage());
+      return Next.after(RETRY_DELAY);
     }
   }
 
@@ -112,7 +113,7 @@ public final class HealthPort implements AutoCloseable {
       }
       if (next == '\n' && head.toString().endsWith("\n\n")) {
         var request = head.toString().split("[ ?\n]", 3);
-        client.getOutputStream().write(answers.apply(request[1]).bytes());
+        client.getOutputStream().write(handler.apply(request[1]).bytes());
         return;
       }
     }

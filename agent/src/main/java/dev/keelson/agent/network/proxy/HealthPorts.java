@@ -1,6 +1,6 @@
 package dev.keelson.agent.network.proxy;
 
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.types.core.v1.ServiceExternalTrafficPolicy;
@@ -16,12 +16,12 @@ import java.util.function.BooleanSupplier;
  */
 public final class HealthPorts implements AutoCloseable {
   private final String node;
-  private final ServiceBook services;
+  private final ServiceCache services;
   private final BooleanSupplier healthy;
   private final Map<ObjectKey, HealthPort> open = new HashMap<>();
   private Runnable unsubscribe = () -> { };
 
-  private HealthPorts(String node, ServiceBook services, BooleanSupplier healthy) {
+  private HealthPorts(String node, ServiceCache services, BooleanSupplier healthy) {
     this.node = node;
     this.services = services;
     this.healthy = healthy;
@@ -32,13 +32,13 @@ public final class HealthPorts implements AutoCloseable {
    *
    * @param healthy whether the service proxy's rules are up to date
    */
-  public static HealthPorts start(String node, ServiceBook services, BooleanSupplier healthy) {
+  public static HealthPorts start(String node, ServiceCache services, BooleanSupplier healthy) {
     var ports = new HealthPorts(node, services, healthy);
-    ports.unsubscribe = services.listen(ports::renew);
+    ports.unsubscribe = services.listen(ports::updatePort);
     return ports;
   }
 
-  private synchronized void renew(ObjectKey key) {
+  private synchronized void updatePort(ObjectKey key) {
     int wanted = services.service(key).map(HealthPorts::port).orElse(0);
     var present = open.get(key);
     if (present != null && present.port() != wanted) {
@@ -46,7 +46,7 @@ public final class HealthPorts implements AutoCloseable {
       present.close();
     }
     if (wanted != 0 && !open.containsKey(key)) {
-      open.put(key, HealthPort.open(new InetSocketAddress(wanted), _ -> answer(key)));
+      open.put(key, HealthPort.open(new InetSocketAddress(wanted), _ -> response(key)));
     }
   }
 
@@ -57,13 +57,14 @@ public final class HealthPorts implements AutoCloseable {
         ? spec.healthCheckNodePort() : 0;
   }
 
-  private HealthPort.Answer answer(ObjectKey key) {
-    long here = services.slices(key).stream().flatMap(slice -> slice.endpoints().stream())
+  private HealthPort.Response response(ObjectKey key) {
+    long localEndpoints = services.slices(key).stream().flatMap(slice -> slice.endpoints().stream())
         .filter(endpoint -> endpoint.nodeName().orElse("").equals(node)
             && endpoint.conditions().ready().orElse(true))
         .map(endpoint -> endpoint.addresses().stream().findFirst()).distinct().count();
     boolean works = healthy.getAsBoolean();
-    return HealthPort.Answer.json(here > 0 && works, "X-Load-Balancing-Endpoint-Weight: " + here + "\r\n", """
+    return HealthPort.Response.json(localEndpoints > 0 && works, "X-Load-Balancing-Endpoint-Weight: " + localEndpoints
+        + "\r\n", """
         {
         \t"service": {
         \t\t"namespace": "%s",
@@ -71,7 +72,7 @@ public final class HealthPorts implements AutoCloseable {
         \t},
         \t"localEndpoints": %d,
         \t"serviceProxyHealthy": %b
-        }""".formatted(key.namespace(), key.name(), here, works));
+        }""".formatted(key.namespace(), key.name(), localEndpoints, works));
   }
 
   @Override

@@ -29,7 +29,7 @@ public final class IptablesBackend implements Backend {
   private static final Logger LOG = LoggerFactory.getLogger(IptablesBackend.class);
 
   /** Chains of one service or endpoint, also in kube-proxy's later layouts. */
-  static final Pattern OF_SERVICES = Pattern.compile("KUBE-(EXT|FW|SEP|SVC|SVL|XLB)-[A-Z2-7]+");
+  static final Pattern SERVICE_CHAIN = Pattern.compile("KUBE-(EXT|FW|SEP|SVC|SVL|XLB)-[A-Z2-7]+");
 
   /** The jumps from built-in chains to the proxy's: table, chain, conntrack state, comment, target. */
   private static final List<List<String>> JUMPS = List.of(
@@ -74,23 +74,23 @@ public final class IptablesBackend implements Backend {
       } else {
         var chains = all.get();
         writeAll(family, chains);
-        sweep(family, chains);
+        deleteUnusedChains(family, chains);
       }
       applied.put(family, all);
     }
   }
 
-  private Chains chains(Collection<PortPlan> plans, NodeLocation place, Family family) {
-    return ServiceChains.of(plans, place, family, layout);
+  private Chains chains(Collection<PortPlan> plans, NodeLocation location, Family family) {
+    return ServiceChains.of(plans, location, family, layout);
   }
 
   /** Removes the unused chains of services and endpoints that an earlier run has left. */
-  private void sweep(Family family, Chains desired) throws InterruptedException {
+  private void deleteUnusedChains(Family family, Chains desired) throws InterruptedException {
     try {
       var left = new TreeMap<String, List<String>>();
       tools.run(program(family) + "-save", "-t", "nat").lines().filter(line -> line.startsWith(":"))
           .map(line -> line.substring(1).split(" ", 2)[0])
-          .filter(chain -> OF_SERVICES.matcher(chain).matches() && !desired.nat().containsKey(chain))
+          .filter(chain -> SERVICE_CHAIN.matcher(chain).matches() && !desired.nat().containsKey(chain))
           .forEach(chain -> left.put(chain, List.of()));
       restore(family, RestoreScript.between(
           new Chains(left, new TreeMap<>()), new Chains(new TreeMap<>(), new TreeMap<>())));
@@ -100,13 +100,13 @@ public final class IptablesBackend implements Backend {
   }
 
   @Override
-  public void check(NodeLocation place, Map<ObjectKey, List<PortPlan>> services)
+  public void check(NodeLocation location, Map<ObjectKey, List<PortPlan>> services)
       throws ToolFailure, InterruptedException {
     var plans = PlanChange.flat(services);
     for (var family : Family.values()) {
       if (PlanChange.concerns(plans, family)) {
         // With --test, iptables only parses. In an empty network namespace the kernel checks the rules too.
-        tools.feed(RestoreScript.all(chains(plans, place, family)),
+        tools.runWithInput(RestoreScript.all(chains(plans, location, family)),
             "unshare", "--net", program(family) + "-restore", "-w", "5");
       }
     }
@@ -142,7 +142,7 @@ public final class IptablesBackend implements Backend {
   private void writeAll(Family family, Chains chains) throws ToolFailure, InterruptedException {
     restore(family, RestoreScript.all(chains));
     for (var jump : JUMPS.reversed()) { // each is inserted at the top
-      open(family, jump);
+      insertJump(family, jump);
     }
   }
 
@@ -155,7 +155,7 @@ public final class IptablesBackend implements Backend {
       try {
         tools.run(program(family), "-w", "-t", "nat", "-S", "KUBE-POSTROUTING");
         for (var jump : JUMPS) {
-          close(family, jump);
+          deleteJump(family, jump);
         }
         tools.run(program(family), "-w", "-t", "nat", "-F", "KUBE-POSTROUTING");
         tools.run(program(family), "-w", "-t", "nat", "-X", "KUBE-POSTROUTING");
@@ -165,7 +165,7 @@ public final class IptablesBackend implements Backend {
     }
   }
 
-  private void close(Family family, List<String> jump) throws InterruptedException {
+  private void deleteJump(Family family, List<String> jump) throws InterruptedException {
     try {
       tools.run(command(family, jump, "-D", rule(jump)));
     } catch (ToolFailure missing) {
@@ -181,7 +181,7 @@ public final class IptablesBackend implements Backend {
   }
 
   /** Inserts the jump unless it exists. */
-  private void open(Family family, List<String> jump) throws ToolFailure, InterruptedException {
+  private void insertJump(Family family, List<String> jump) throws ToolFailure, InterruptedException {
     var rule = rule(jump);
     try {
       tools.run(command(family, jump, "-C", rule));
@@ -198,7 +198,7 @@ public final class IptablesBackend implements Backend {
 
   private void restore(Family family, String text) throws ToolFailure, InterruptedException {
     if (!text.isEmpty()) {
-      tools.feed(text, program(family) + "-restore", "-w", "5", "--noflush");
+      tools.runWithInput(text, program(family) + "-restore", "-w", "5", "--noflush");
     }
   }
 

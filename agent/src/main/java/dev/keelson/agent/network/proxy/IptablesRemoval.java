@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 public final class IptablesRemoval {
   /** The lock file that iptables creates at its first use. */
   public static final Path LOCK = Path.of("/run/xtables.lock");
-  private static final Pattern OF_PROXY = Pattern.compile(
+  private static final Pattern PROXY_CHAIN = Pattern.compile(
       "KUBE-(SERVICES|EXTERNAL-SERVICES|NODEPORTS|POSTROUTING|FIREWALL|FORWARD|MARK-MASQ|MARK-DROP)");
   private static final String HOST_PORTS = "CNI-HOSTPORT-DNAT";
-  private static final List<String> OF_HOST_PORTS = List.of(HOST_PORTS, "CNI-HOSTPORT-MASQ", "CNI-HOSTPORT-SETMARK");
+  private static final List<String> HOST_PORT_CHAINS = List.of(HOST_PORTS, "CNI-HOSTPORT-MASQ", "CNI-HOSTPORT-SETMARK");
   private static final String OWN_POD = "name: \\\"keelson\\\" id: ";
 
   private IptablesRemoval() {}
@@ -32,7 +32,7 @@ public final class IptablesRemoval {
     for (var family : List.of("ip", "ip6")) {
       var script = script(family, tools.run(family + "tables-save"), before);
       if (!script.isEmpty()) {
-        tools.feed(script, family + "tables-restore", "-w", "5", "--noflush");
+        tools.runWithInput(script, family + "tables-restore", "-w", "5", "--noflush");
       }
     }
   }
@@ -47,28 +47,28 @@ public final class IptablesRemoval {
         var chains = lines.stream().filter(line -> line.startsWith(":")).map(line -> word(line, 0).substring(1))
             .filter(chain -> !before.contains(prefix + chain)).toList();
         var rules = lines.stream().filter(line -> line.startsWith("-A ")).toList();
-        script.append(removal(lines.getFirst(), own(chains, rules), rules));
+        script.append(removal(lines.getFirst(), ownChains(chains, rules), rules));
       }
     }
     return script.toString();
   }
 
-  private static List<String> own(List<String> chains, List<String> rules) {
-    var ofPods = new HashSet<String>();
+  private static List<String> ownChains(List<String> chains, List<String> rules) {
+    var podChains = new HashSet<String>();
     boolean shared = false;
     for (var rule : rules.stream().filter(each -> word(each, 1).equals(HOST_PORTS)).toList()) {
       if (rule.contains(OWN_POD)) {
-        ofPods.add(target(rule));
+        podChains.add(target(rule));
       } else {
         shared = true; // with Podman, for example
       }
     }
     if (!shared) {
-      ofPods.addAll(OF_HOST_PORTS);
-      chains.stream().filter(chain -> chain.startsWith("CNI-DN-")).forEach(ofPods::add);
+      podChains.addAll(HOST_PORT_CHAINS);
+      chains.stream().filter(chain -> chain.startsWith("CNI-DN-")).forEach(podChains::add);
     }
-    return chains.stream().filter(chain -> ofPods.contains(chain) || OF_PROXY.matcher(chain).matches()
-        || IptablesBackend.OF_SERVICES.matcher(chain).matches()).toList();
+    return chains.stream().filter(chain -> podChains.contains(chain) || PROXY_CHAIN.matcher(chain).matches()
+        || IptablesBackend.SERVICE_CHAIN.matcher(chain).matches()).toList();
   }
 
   private static String removal(String header, List<String> chains, List<String> rules) {

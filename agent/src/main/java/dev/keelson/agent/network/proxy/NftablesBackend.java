@@ -2,8 +2,8 @@ package dev.keelson.agent.network.proxy;
 
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.agent.network.firewall.CombinedRules;
 import dev.keelson.agent.network.firewall.Family;
-import dev.keelson.agent.network.firewall.PartedRules;
 import dev.keelson.agent.network.firewall.RuleSet;
 import dev.keelson.agent.network.firewall.Tables;
 import dev.keelson.agent.network.firewall.Transaction;
@@ -20,10 +20,10 @@ import java.util.TreeMap;
 public final class NftablesBackend implements Backend {
   private final Tools tools;
   private final Tables tables;
-  private final Map<Family, PartedRules<ObjectKey>> rules = new EnumMap<>(Family.class);
+  private final Map<Family, CombinedRules<ObjectKey>> rules = new EnumMap<>(Family.class);
 
   /** Whether an earlier agent, or a change that failed, may have left rules that no service needs. */
-  private boolean unsure = true;
+  private boolean mayHaveStaleRules = true;
 
   public NftablesBackend(Tools tools) {
     this.tools = tools;
@@ -34,11 +34,11 @@ public final class NftablesBackend implements Backend {
   public void apply(PlanChange change) throws ToolFailure, InterruptedException {
     for (var family : Family.values()) {
       if (tables.has(family) || change.concerns(family)) {
-        unsure |= family == Family.IPV6;
+        mayHaveStaleRules |= family == Family.IPV6;
         write(change, family);
-      } else if (unsure) {
+      } else if (mayHaveStaleRules) {
         remove(family);
-        unsure = false;
+        mayHaveStaleRules = false;
       }
     }
   }
@@ -56,19 +56,19 @@ public final class NftablesBackend implements Backend {
   }
 
   private static Map<ObjectKey, RuleSet> parts(
-      Map<ObjectKey, List<PortPlan>> plans, NodeLocation place, Family family) {
+      Map<ObjectKey, List<PortPlan>> plans, NodeLocation location, Family family) {
     var parts = new TreeMap<ObjectKey, RuleSet>();
-    plans.forEach((service, each) -> parts.put(service, Rules.of(each, place, family)));
+    plans.forEach((service, each) -> parts.put(service, Rules.of(each, location, family)));
     return parts;
   }
 
   @Override
-  public void check(NodeLocation place, Map<ObjectKey, List<PortPlan>> services)
+  public void check(NodeLocation location, Map<ObjectKey, List<PortPlan>> services)
       throws ToolFailure, InterruptedException {
     var plans = PlanChange.flat(services);
     for (var family : Family.values()) {
       if (PlanChange.concerns(plans, family)) {
-        tables.check(Rules.all(services, place, family).whole());
+        tables.check(Rules.all(services, location, family).whole());
       }
     }
   }
@@ -92,7 +92,7 @@ public final class NftablesBackend implements Backend {
 
   private void remove(Family family) throws InterruptedException {
     try {
-      tools.feed(Transaction.none(Rules.none(family)), "nft", "-f", "-");
+      tools.runWithInput(Transaction.deleteTable(Rules.empty(family)), "nft", "-f", "-");
     } catch (ToolFailure absent) {
       // A machine without the program, or without such addresses, has no such rules.
     }

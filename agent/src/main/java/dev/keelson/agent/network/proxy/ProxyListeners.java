@@ -1,6 +1,6 @@
 package dev.keelson.agent.network.proxy;
 
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.object.ObjectKey;
@@ -26,7 +26,7 @@ public final class ProxyListeners implements AutoCloseable {
 
   /** Opens the ports as soon as the node is known. */
   public static ProxyListeners start(String nodeName, ProxySettings.Mode mode, ServiceProxy proxy,
-      ServiceBook services, TypedInformer<Node> nodes, InstantSource clock, Supplier<List<Family>> metrics) {
+      ServiceCache services, TypedInformer<Node> nodes, InstantSource clock, Supplier<List<Family>> metrics) {
     var key = ObjectKey.of(nodeName);
     var listeners = new ProxyListeners(() -> new Ports(HealthPorts.start(nodeName, services, proxy::isHealthy),
         ProxyPorts.open(mode, proxy::isHealthy, () -> nodes.lister().get(key), clock, metrics)));

@@ -29,7 +29,7 @@ public final class ProxyPorts implements AutoCloseable {
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSSSSSSSS '+0000 UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   /** The taint of a node that the cluster autoscaler is about to remove. */
-  private static final String LEAVING = "ToBeDeletedByClusterAutoscaler";
+  private static final String AUTOSCALER_TAINT = "ToBeDeletedByClusterAutoscaler";
 
   private final ProxySettings.Mode mode;
   private final BooleanSupplier healthy;
@@ -61,35 +61,35 @@ public final class ProxyPorts implements AutoCloseable {
     return ports;
   }
 
-  HealthPort.Answer health(String path) {
+  HealthPort.Response health(String path) {
     return switch (path) {
       case "/healthz" -> {
-        boolean stays = node.get().filter(ProxyPorts::stays).isPresent();
-        yield health(healthy.getAsBoolean() && stays, ", \"nodeEligible\": " + stays);
+        boolean eligible = node.get().filter(ProxyPorts::isEligible).isPresent();
+        yield health(healthy.getAsBoolean() && eligible, ", \"nodeEligible\": " + eligible);
       }
       case "/livez" -> health(healthy.getAsBoolean(), "");
-      default -> HealthPort.Answer.text("404 Not Found", "404 page not found\n");
+      default -> HealthPort.Response.text("404 Not Found", "404 page not found\n");
     };
   }
 
-  private HealthPort.Answer health(boolean well, String more) {
+  private HealthPort.Response health(boolean isHealthy, String more) {
     var now = TIME.format(clock.instant());
-    return HealthPort.Answer.json(
-        well, "", "{\"lastUpdated\": \"%s\",\"currentTime\": \"%s\"%s}".formatted(now, now, more));
+    return HealthPort.Response.json(
+        isHealthy, "", "{\"lastUpdated\": \"%s\",\"currentTime\": \"%s\"%s}".formatted(now, now, more));
   }
 
-  private static boolean stays(Node node) {
+  private static boolean isEligible(Node node) {
     return !node.isDeleting()
-        && node.spec().taints().stream().noneMatch(taint -> taint.key().equals(LEAVING));
+        && node.spec().taints().stream().noneMatch(taint -> taint.key().equals(AUTOSCALER_TAINT));
   }
 
-  HealthPort.Answer status(String path) {
+  HealthPort.Response status(String path) {
     return switch (path) {
-      case "/metrics" -> new HealthPort.Answer("200 OK", "Content-Type: " + Registry.CONTENT_TYPE + "\r\n",
-          new String(new Registry(metrics.get()).page(), StandardCharsets.UTF_8));
-      case "/proxyMode" -> HealthPort.Answer.text("200 OK", mode.name().toLowerCase(Locale.ROOT));
-      case "/healthz" -> HealthPort.Answer.text("200 OK", "ok");
-      default -> HealthPort.Answer.text("404 Not Found", "404 page not found\n");
+      case "/metrics" -> new HealthPort.Response("200 OK", "Content-Type: " + Registry.CONTENT_TYPE + "\r\n",
+          new String(new Registry(metrics.get()).render(), StandardCharsets.UTF_8));
+      case "/proxyMode" -> HealthPort.Response.text("200 OK", mode.name().toLowerCase(Locale.ROOT));
+      case "/healthz" -> HealthPort.Response.text("200 OK", "ok");
+      default -> HealthPort.Response.text("404 Not Found", "404 page not found\n");
     };
   }
 

@@ -1,12 +1,12 @@
 package dev.keelson.agent.network.proxy;
 
 import dev.keelson.agent.linux.tool.ToolFailure;
-import dev.keelson.agent.network.firewall.Container;
 import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.agent.network.firewall.NftSet;
 import dev.keelson.agent.network.firewall.RuleSet;
 import dev.keelson.agent.network.firewall.RuleSetBuilder;
 import dev.keelson.agent.network.firewall.Tables;
-import dev.keelson.agent.network.proxy.nftables.Frame;
+import dev.keelson.agent.network.proxy.nftables.FixedChains;
 import dev.keelson.agent.network.proxy.plan.NodeAddresses;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
@@ -127,9 +127,9 @@ final class ReservedTraffic {
     var nodes = inputs.nodes();
     var dns = dns(family).filter(_ -> inputs.servesDns());
     var table = new RuleSetBuilder(TABLE, family);
-    table.container("served", Container.set("ADDRESS . inet_proto . inet_service"));
-    table.container("addresses", Container.set("ADDRESS"));
-    table.container("ports", Container.set("inet_proto . inet_service"));
+    table.container("served", NftSet.set("ADDRESS . inet_proto . inet_service"));
+    table.container("addresses", NftSet.set("ADDRESS"));
+    table.container("ports", NftSet.set("inet_proto . inet_service"));
     var addresses = new HashSet<InetAddress>();
     dns.ifPresent(server -> addresses.add(server.getAddress()));
     plans.stream().filter(plan -> plan.family() == family).forEach(plan -> addresses(plan).forEach(address -> {
@@ -150,7 +150,7 @@ final class ReservedTraffic {
     table.chain("share-dns", () -> dns.filter(_ -> nodes.hasKubelets()).stream()
         .flatMap(server -> shareDns(inputs, family, server)).toList());
     if (!inputs.proxying()) { // route_localnet stays on when the proxy is switched off, and the proxy's guard is gone
-      Frame.guardLoopback(table);
+      FixedChains.guardLoopback(table);
     }
     return table.build();
   }

@@ -6,7 +6,7 @@ import dev.keelson.agent.network.proxy.plan.ClusterAddresses;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
 import dev.keelson.agent.network.proxy.plan.Planner;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Service;
 import java.util.ArrayList;
@@ -23,10 +23,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Keeps the plans of all services, and after a change recomputes only the affected ones. The proxy's worker owns all
- * fields; informers only call {@link #note}.
+ * fields; informers only call {@link #markChanged}.
  */
 final class ServicePlans {
-  private final ServiceBook services;
+  private final ServiceCache services;
   private final Set<ObjectKey> due = ConcurrentHashMap.newKeySet();
   private final SortedMap<ObjectKey, List<PortPlan>> plans = new TreeMap<>();
 
@@ -38,21 +38,21 @@ final class ServicePlans {
   private final Map<ObjectKey, String> warnings = new HashMap<>();
   private final ClusterAddresses addresses;
   private final RuleReporter reporter;
-  private Optional<NodeLocation> madeFor = Optional.empty();
+  private Optional<NodeLocation> plannedFor = Optional.empty();
   private Set<Network> unreachable = Set.of();
   private boolean written;
 
   /** The plans of a service with all addresses that it claims, or the reason why it has none. */
   private record Draft(Service service, List<PortPlan> plans, Optional<String> failure) {}
 
-  ServicePlans(ServiceBook services, ClusterAddresses addresses, RuleReporter reporter) {
+  ServicePlans(ServiceCache services, ClusterAddresses addresses, RuleReporter reporter) {
     this.services = services;
     this.addresses = addresses;
     this.reporter = reporter;
   }
 
   /** Marks a service as changed. Thread-safe. */
-  void note(ObjectKey service) {
+  void markChanged(ObjectKey service) {
     due.add(service);
   }
 
@@ -61,10 +61,10 @@ final class ServicePlans {
     due.addAll(plans.keySet());
   }
 
-  /** Returns all changes since {@link #written()}. The result is valid until the next call of either method. */
-  PlanChange renew(NodeLocation nodeLocation) {
-    if (!madeFor.equals(Optional.of(nodeLocation))) {
-      madeFor = Optional.of(nodeLocation);
+  /** Returns all changes since {@link #markWritten()}. The result is valid until the next call of either method. */
+  PlanChange recompute(NodeLocation nodeLocation) {
+    if (!plannedFor.equals(Optional.of(nodeLocation))) {
+      plannedFor = Optional.of(nodeLocation);
       written = false;
       due.addAll(plans.keySet());
       retryRefused();
@@ -152,12 +152,12 @@ final class ServicePlans {
   }
 
   /** Records that the kernel has no rules for services. */
-  void removed() {
+  void markRemoved() {
     written = false;
   }
 
-  /** Records that the last result of {@link #renew} has been written. */
-  void written() {
+  /** Records that the last result of {@link #recompute} has been written. */
+  void markWritten() {
     written = true;
     former.clear();
   }

@@ -5,15 +5,15 @@ import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.address.Protocols;
-import dev.keelson.agent.network.firewall.Culprits;
 import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.agent.network.firewall.RuleBisector;
 import dev.keelson.agent.network.firewall.RuleReporter;
 import dev.keelson.agent.network.firewall.RuleSync;
 import dev.keelson.agent.network.proxy.plan.ClusterAddresses;
 import dev.keelson.agent.network.proxy.plan.NodeAddresses;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.object.ObjectKey;
@@ -65,9 +65,9 @@ public final class ServiceProxy implements AutoCloseable {
   private final TypedInformer<Node> nodes;
   private final RuleReporter reporter;
   private final AtomicBoolean nodesChanged = new AtomicBoolean(true);
-  private final RuleSync rounds;
+  private final RuleSync ruleSync;
   private final ProxyMetrics metrics;
-  private final AtomicReference<Optional<NodeLocation>> place = new AtomicReference<>(Optional.empty());
+  private final AtomicReference<Optional<NodeLocation>> location = new AtomicReference<>(Optional.empty());
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private final Tools tools;
   private final List<Runnable> subscriptions = new ArrayList<>();
@@ -77,7 +77,7 @@ public final class ServiceProxy implements AutoCloseable {
   private volatile Set<Network> unreachable = Set.of();
   private NodeAddresses nodeAddresses = NodeAddresses.NONE;
 
-  private ServiceProxy(ProxySettings settings, ServiceBook services, TypedInformer<Node> nodes, InstantSource clock,
+  private ServiceProxy(ProxySettings settings, ServiceCache services, TypedInformer<Node> nodes, InstantSource clock,
       RuleReporter reporter) {
     this.nodeName = settings.nodeName();
     this.nodes = nodes;
@@ -89,10 +89,10 @@ public final class ServiceProxy implements AutoCloseable {
     plans = new ServicePlans(services, addresses, reporter);
     reserved = new ReservedTraffic(settings);
     conntrack = new Conntrack(tools);
-    departed = new DepartedServers(DepartedServers.GRACE, conntrack::forget);
+    departed = new DepartedServers(DepartedServers.GRACE, conntrack::deleteEntries);
     unreachablePods = new UnreachablePods(conntrack, clock);
     metrics = new ProxyMetrics(clock);
-    rounds = new RuleSync("services", new Writing(), RESYNC_PERIOD, clock, reporter);
+    ruleSync = new RuleSync("services", new SyncWork(), RESYNC_PERIOD, clock, reporter);
   }
 
   private Backend backend(boolean iptables) {
@@ -104,49 +104,49 @@ public final class ServiceProxy implements AutoCloseable {
    *
    * @param services the services; the caller closes them and {@code nodes}
    */
-  public static ServiceProxy start(ProxySettings settings, ServiceBook services, TypedInformer<Node> nodes,
+  public static ServiceProxy start(ProxySettings settings, ServiceCache services, TypedInformer<Node> nodes,
       InstantSource clock, RuleReporter reporter) {
     var proxy = new ServiceProxy(settings, services, nodes, clock, reporter);
     proxy.subscriptions.add(services.listenToSlices(proxy.metrics::sliceChanged));
-    proxy.subscriptions.add(services.listen(proxy::note));
+    proxy.subscriptions.add(services.listen(proxy::onServiceChange));
     proxy.subscriptions.add(nodes.listen((_, after) -> after
-        .filter(node -> node.name().equals(settings.nodeName())).ifPresent(proxy::follow)));
+        .filter(node -> node.name().equals(settings.nodeName())).ifPresent(proxy::onNodeChange)));
     proxy.subscriptions.add(nodes.listen((before, after) -> {
       if (!before.map(NodeAddresses::inputs).equals(after.map(NodeAddresses::inputs))) {
         proxy.nodesChanged.set(true);
-        proxy.rounds.requestSync();
+        proxy.ruleSync.requestSync();
       }
     }));
-    proxy.rounds.begin(CompletableFuture.allOf(services.synced(), nodes.synced()));
+    proxy.ruleSync.begin(CompletableFuture.allOf(services.synced(), nodes.synced()));
     return proxy;
   }
 
-  private void note(ObjectKey service) {
-    plans.note(service);
-    rounds.requestSync();
+  private void onServiceChange(ObjectKey service) {
+    plans.markChanged(service);
+    ruleSync.requestSync();
   }
 
   /** Sets the pod networks that this node cannot reach. */
   public void avoid(Set<Network> podNetworks) {
     if (!podNetworks.equals(unreachable)) {
       unreachable = Set.copyOf(podNetworks);
-      rounds.requestSync();
+      ruleSync.requestSync();
     }
   }
 
   /** Requests a sync only if the node's location, or the cluster's proxy or DNS setting, has changed. */
-  private void follow(Node node) {
+  private void onNodeChange(Node node) {
     var cluster = ClusterNetwork.of(node);
     boolean proxySwitched = enabled.getAndSet(cluster.serviceProxy()) != cluster.serviceProxy();
     boolean dnsSwitched = servesDns.getAndSet(cluster.dns()) != cluster.dns();
     var now = Optional.of(NodeLocation.of(node));
-    if (!place.getAndSet(now).equals(now) || proxySwitched || dnsSwitched) {
-      rounds.requestSync();
+    if (!location.getAndSet(now).equals(now) || proxySwitched || dnsSwitched) {
+      ruleSync.requestSync();
     }
   }
 
-  private final class Writing implements RuleSync.Work {
-    private final RoundLimit limit = new RoundLimit();
+  private final class SyncWork implements RuleSync.Work {
+    private final SyncRateLimiter limit = new SyncRateLimiter();
 
     @Override
     public Duration pauseAfterChange(Instant now) {
@@ -159,13 +159,13 @@ public final class ServiceProxy implements AutoCloseable {
     }
 
     private void writeChanges() throws ToolFailure, InterruptedException {
-      var here = place.get();
+      var here = location.get();
       if (here.isEmpty()) {
         return;
       }
       if (nodesChanged.getAndSet(false)) {
         nodeAddresses = NodeAddresses.of(nodes.lister().all(), nodeName);
-        addresses.put(nodeAddresses).forEach(plans::note);
+        addresses.put(nodeAddresses).forEach(plans::markChanged);
       }
       boolean on = enabled.get();
       if (!proxying.equals(Optional.of(on))) {
@@ -175,7 +175,7 @@ public final class ServiceProxy implements AutoCloseable {
       if (unreachablePods.update(avoided)) {
         plans.avoid(avoided);
       }
-      var change = plans.renew(here.get());
+      var change = plans.recompute(here.get());
       finish(on ? write(change) : change, on);
     }
 
@@ -191,7 +191,7 @@ public final class ServiceProxy implements AutoCloseable {
       backend.rewrite();
       reserved.rewrite();
       for (var flow : reserved.unredirectedFlows()) {
-        conntrack.forget(flow);
+        conntrack.deleteEntries(flow);
       }
     }
 
@@ -214,7 +214,7 @@ public final class ServiceProxy implements AutoCloseable {
       }
     }
     backend = backend(iptables);
-    plans.removed();
+    plans.markRemoved();
     proxying = Optional.of(on);
   }
 
@@ -227,11 +227,11 @@ public final class ServiceProxy implements AutoCloseable {
       var all = Map.copyOf(change.services());
       var changedLast = change.services().keySet().stream()
           .sorted(Comparator.comparing(key -> change.former().containsKey(key))).toList();
-      Culprits.find(changedLast, some ->
+      RuleBisector.find(changedLast, some ->
           backend.check(change.place(), some.stream().collect(Collectors.toMap(key -> key, all::get))))
           .forEach(plans::refuse);
       // Without a culprit, another program has changed the rules, and writing all of them repairs that.
-      var rest = plans.renew(change.place());
+      var rest = plans.recompute(change.place());
       backend.apply(rest);
       return rest;
     }
@@ -248,8 +248,8 @@ public final class ServiceProxy implements AutoCloseable {
     }
     for (var flow : !on ? List.<List<String>>of() : ready.isDone()
         ? StaleFlows.between(PlanChange.flat(change.former()), PlanChange.flat(change.next()))
-        : left(PlanChange.flat(change.services()))) {
-      conntrack.forget(flow);
+        : leftoverFlows(PlanChange.flat(change.services()))) {
+      conntrack.deleteEntries(flow);
     }
     if (on && change.former().containsKey(ClusterAddresses.SERVERS)) {
       departed.update(change.former().get(ClusterAddresses.SERVERS),
@@ -258,17 +258,18 @@ public final class ServiceProxy implements AutoCloseable {
     if (on) {
       unreachablePods.disconnect(change);
     }
-    plans.written();
+    plans.markWritten();
     ready.complete(null);
   }
 
-  private Collection<List<String>> left(List<PortPlan> wanted) throws InterruptedException {
+  private Collection<List<String>> leftoverFlows(List<PortPlan> wanted) throws InterruptedException {
     var stale = new ArrayList<>(reserved.unredirectedFlows());
     for (var family : Family.values()) {
-      if (wanted.stream().anyMatch(plan -> plan.family() == family && StaleFlows.isDatagrams(plan))) {
+      if (wanted.stream().anyMatch(plan -> plan.family() == family && StaleFlows.isUdp(plan))) {
         try {
           var name = family == Family.IPV4 ? "ipv4" : "ipv6";
-          stale.addAll(LeftFlows.between(tools.run("conntrack", "-L", "-f", name, "-p", "udp"), wanted, own()));
+          stale.addAll(LeftoverFlows.deletions(tools.run("conntrack", "-L", "-f", name, "-p", "udp"), wanted,
+              localAddresses()));
         } catch (IOException failed) {
           LOG.warn("Failed to list conntrack entries; UDP traffic may still go to removed endpoints: {}",
               failed.getMessage());
@@ -279,7 +280,7 @@ public final class ServiceProxy implements AutoCloseable {
   }
 
   /** Returns the node's addresses, at which node ports are served. */
-  private Set<String> own() throws IOException, InterruptedException {
+  private Set<String> localAddresses() throws IOException, InterruptedException {
     return JSON.readTree(tools.run("ip", "-j", "addr", "show")).valueStream()
         .flatMap(link -> link.path("addr_info").valueStream()).map(each -> each.path("local").asText())
         .collect(Collectors.toSet());
@@ -297,7 +298,7 @@ public final class ServiceProxy implements AutoCloseable {
 
   /** Whether the rules have been written, and changes can be written too. */
   public boolean isHealthy() {
-    return ready.isDone() && rounds.isWorking();
+    return ready.isDone() && ruleSync.isWorking();
   }
 
   /** Records an event if a host port of this pod gets no traffic because the node needs the port. */
@@ -316,7 +317,7 @@ public final class ServiceProxy implements AutoCloseable {
   @Override
   public void close() {
     subscriptions.forEach(Runnable::run);
-    rounds.close();
+    ruleSync.close();
     departed.close();
   }
 }

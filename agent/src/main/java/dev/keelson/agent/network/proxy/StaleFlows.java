@@ -30,14 +30,14 @@ final class StaleFlows {
   /** Returns the {@code conntrack} arguments that delete the flows which the change makes stale. */
   static List<List<String>> between(Collection<PortPlan> before, Collection<PortPlan> after) {
     Map<Key, PortPlan> now = new HashMap<>();
-    after.stream().filter(StaleFlows::isDatagrams).forEach(plan -> now.put(Key.of(plan), plan));
+    after.stream().filter(StaleFlows::isUdp).forEach(plan -> now.put(Key.of(plan), plan));
     Map<Key, PortPlan> then = new HashMap<>();
-    before.stream().filter(StaleFlows::isDatagrams).forEach(plan -> then.put(Key.of(plan), plan));
+    before.stream().filter(StaleFlows::isUdp).forEach(plan -> then.put(Key.of(plan), plan));
     var stale = new ArrayList<List<String>>();
     then.forEach((key, plan) -> {
       var left = now.containsKey(key) ? endpoints(now.get(key)) : Set.<ProxyEndpoint>of();
       endpoints(plan).stream().filter(endpoint -> !left.contains(endpoint))
-          .forEach(endpoint -> stale.addAll(to(plan, endpoint)));
+          .forEach(endpoint -> stale.addAll(toEndpoint(plan, endpoint)));
     });
     // A flow that started before its port existed or had an endpoint is not translated, and would stay so.
     now.forEach((key, plan) -> {
@@ -55,11 +55,11 @@ final class StaleFlows {
   }
 
   /** Selects the flows of a port that go to this endpoint. */
-  static List<List<String>> to(PortPlan plan, ProxyEndpoint endpoint) {
+  static List<List<String>> toEndpoint(PortPlan plan, ProxyEndpoint endpoint) {
     return flows(plan, List.of("--dst-nat", endpoint.address()));
   }
 
-  static boolean isDatagrams(PortPlan plan) {
+  static boolean isUdp(PortPlan plan) {
     return plan.name().protocol().equals("udp");
   }
 
@@ -69,24 +69,24 @@ final class StaleFlows {
   }
 
   /** Returns the {@code conntrack} arguments for each address of the port. */
-  private static List<List<String>> flows(PortPlan plan, List<String> further) {
+  private static List<List<String>> flows(PortPlan plan, List<String> extra) {
     var flows = new ArrayList<List<String>>();
     var portAddresses = plan.addresses();
     for (var addresses : List.of(portAddresses.cluster(), portAddresses.external(), portAddresses.balancer())) {
       addresses.forEach(address ->
-          flows.add(flow(plan, portAddresses.port(), List.of("--orig-dst", address), further)));
+          flows.add(flow(plan, portAddresses.port(), List.of("--orig-dst", address), extra)));
     }
     if (portAddresses.nodePort() != 0) {
-      flows.add(flow(plan, portAddresses.nodePort(), List.of(), further));
+      flows.add(flow(plan, portAddresses.nodePort(), List.of(), extra));
     }
     return flows;
   }
 
-  private static List<String> flow(PortPlan plan, int port, List<String> destination, List<String> further) {
+  private static List<String> flow(PortPlan plan, int port, List<String> destination, List<String> extra) {
     var words = new ArrayList<>(List.of("-D", "-f", plan.family() == Family.IPV4 ? "ipv4" : "ipv6",
         "-p", plan.name().protocol(), "--orig-port-dst", Integer.toString(port)));
     words.addAll(destination);
-    words.addAll(further);
+    words.addAll(extra);
     return words;
   }
 }

@@ -22,13 +22,13 @@ import java.util.stream.Stream;
  */
 final class UnreachablePods {
   /** How long a recovered network is remembered: a rebooted machine responds before its old endpoints are removed. */
-  private static final Duration MEMORY = Duration.ofMinutes(1);
+  private static final Duration RETENTION = Duration.ofMinutes(1);
 
   private final Conntrack conntrack;
   private final InstantSource clock;
   /** When each network was last unreachable, including those that still are. */
   private final Map<Network, Instant> lastUnreachable = new HashMap<>();
-  private Set<Network> now = Set.of();
+  private Set<Network> current = Set.of();
   private boolean grown;
 
   UnreachablePods(Conntrack conntrack, InstantSource clock) {
@@ -39,11 +39,11 @@ final class UnreachablePods {
   /** Sets the unreachable networks, and returns whether they have changed. */
   boolean update(Set<Network> unreachable) {
     var time = clock.instant();
-    Stream.concat(now.stream(), unreachable.stream()).forEach(network -> lastUnreachable.put(network, time));
-    lastUnreachable.values().removeIf(last -> last.plus(MEMORY).isBefore(time));
-    grown |= !now.containsAll(unreachable);
-    boolean changed = !now.equals(unreachable);
-    now = unreachable;
+    Stream.concat(current.stream(), unreachable.stream()).forEach(network -> lastUnreachable.put(network, time));
+    lastUnreachable.values().removeIf(last -> last.plus(RETENTION).isBefore(time));
+    grown |= !current.containsAll(unreachable);
+    boolean changed = !current.equals(unreachable);
+    current = unreachable;
     return changed;
   }
 

@@ -26,7 +26,7 @@ record Diagnosis(List<Chain> chains, List<Network> clusterNetworks) {
   /** A base chain of nftables. */
   record Chain(String family, String table, String name, String hook, boolean dropsByDefault) {
     /** Whether it is a built-in chain of iptables. The agent adds rules there, so its policy is rarely the cause. */
-    boolean isOfIptables() {
+    boolean isIptablesChain() {
       return name.equals(hook.toUpperCase(Locale.ROOT)) && table.equals("filter") && !family.equals("inet");
     }
 
@@ -73,7 +73,7 @@ record Diagnosis(List<Chain> chains, List<Network> clusterNetworks) {
     var families = Set.of("inet", "bridge", pods.family().ip());
     var suspects = chains.stream().filter(chain -> chain.hook().equals(hook) && families.contains(chain.family()))
         .toList();
-    var dropping = suspects.stream().filter(chain -> chain.dropsByDefault() && !chain.isOfIptables()).toList();
+    var dropping = suspects.stream().filter(chain -> chain.dropsByDefault() && !chain.isIptablesChain()).toList();
     if (!dropping.isEmpty()) {
       return ", because the firewall's nftables chain " + names(dropping) + " has policy drop; run "
           + commands(dropping, pods) + ", and add that to the firewall's configuration";
@@ -97,7 +97,7 @@ record Diagnosis(List<Chain> chains, List<Network> clusterNetworks) {
   private static String commands(List<Chain> chains, Network pods) {
     return chains.stream().limit(CHAINS_MAX).flatMap(chain -> {
       var sides = chain.hook().equals("forward") ? Stream.of("s", "d") : Stream.of("s");
-      return sides.map(side -> chain.isOfIptables()
+      return sides.map(side -> chain.isIptablesChain()
           ? "%s -I %s -%s %s -j ACCEPT".formatted(iptables(pods), chain.name(), side, pods)
           : "nft insert rule %s %s %saddr %s accept".formatted(chain.text(), pods.family().ip(), side, pods));
     }).collect(Collectors.joining(" && ", "\"", "\""));

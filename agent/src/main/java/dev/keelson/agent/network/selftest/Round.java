@@ -47,7 +47,7 @@ record Round(TestPods pods, Set<Check> checks, Optional<Dns> dns, Duration timeo
   }
 
   private ServerSocketChannel listen(int port) throws IOException {
-    var listener = pods.server().inside(ServerSocketChannel::open);
+    var listener = pods.server().runInside(ServerSocketChannel::open);
     try {
       return listener.bind(new InetSocketAddress(port));
     } catch (IOException failed) {
@@ -91,12 +91,12 @@ record Round(TestPods pods, Set<Check> checks, Optional<Dns> dns, Duration timeo
 
   /** Opens a socket that closes with a reset, which leaves no state in either namespace. */
   private SocketChannel socket() throws IOException {
-    return pods.client().inside(SocketChannel::open).setOption(StandardSocketOptions.SO_LINGER, 0);
+    return pods.client().runInside(SocketChannel::open).setOption(StandardSocketOptions.SO_LINGER, 0);
   }
 
   private Optional<Failure> checkDns(TestAddresses addresses, Dns server) throws IOException {
     Optional<String> fromPod;
-    try (var channel = pods.client().inside(DatagramChannel::open)) {
+    try (var channel = pods.client().runInside(DatagramChannel::open)) {
       var queried = new InetSocketAddress(server.address().getAddress(), DNS_PORT);
       fromPod = attempt(() -> DnsProbe.query(channel.socket(), queried, server.domain(), timeout));
     }

@@ -50,7 +50,7 @@ public final class SelfTest implements AutoCloseable {
   private boolean hasPassed;
   /** True at first, because an earlier agent may have left its rules. */
   private boolean mayHaveRules = true;
-  private String obstacle = "";
+  private String skipReason = "";
 
   /**
    * The events that the test waits for, and its callback.
@@ -99,9 +99,9 @@ public final class SelfTest implements AutoCloseable {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      if (!failed.toString().equals(obstacle)) {
-        obstacle = failed.toString();
-        LOG.warn("Skipping the network self-test until it can run: {}", obstacle);
+      if (!failed.toString().equals(skipReason)) {
+        skipReason = failed.toString();
+        LOG.warn("Skipping the network self-test until it can run: {}", skipReason);
       }
       attached = Optional.empty();
       return pass();
@@ -135,7 +135,7 @@ public final class SelfTest implements AutoCloseable {
     if (Thread.interrupted()) { // The interrupt has closed the sockets, which is not a failure.
       throw new InterruptedException();
     }
-    obstacle = "";
+    skipReason = "";
     if (failures.isEmpty()) {
       if (!hasPassed) {
         hasPassed = true;

@@ -25,8 +25,8 @@ final class TestPods implements AutoCloseable {
   private static final String CLIENT_PORT = "keelson-test1";
   private static final String SERVER_PORT = "keelson-test2";
   /** The MAC addresses are fixed, so that the node's neighbour entries stay valid. */
-  private static final String CLIENT_HARDWARE = "02:6b:73:74:00:01";
-  private static final String SERVER_HARDWARE = "02:6b:73:74:00:02";
+  private static final String CLIENT_MAC = "02:6b:73:74:00:01";
+  private static final String SERVER_MAC = "02:6b:73:74:00:02";
 
   private final Tools tools;
   private final NetworkNamespace client;
@@ -79,13 +79,13 @@ final class TestPods implements AutoCloseable {
       reserved.add(TestAddresses.reserve(store, subnet));
     }
     addresses = List.copyOf(reserved);
-    var hardware = new byte[5];
-    random.nextBytes(hardware);
+    var mac = new byte[5];
+    random.nextBytes(mac);
     // Without an address of its own, a bridge uses one of its ports' and changes it when pods come and go.
-    attempt("link del %s\nlink del %s\nlink add %s address 02:%s type bridge\n"
-        .formatted(CLIENT_PORT, SERVER_PORT, bridge.device(), HexFormat.ofDelimiter(":").formatHex(hardware)));
+    runIgnoringErrors("link del %s\nlink del %s\nlink add %s address 02:%s type bridge\n"
+        .formatted(CLIENT_PORT, SERVER_PORT, bridge.device(), HexFormat.ofDelimiter(":").formatHex(mac)));
     var script = new StringBuilder(
-        port(bridge, CLIENT_PORT, client, CLIENT_HARDWARE) + port(bridge, SERVER_PORT, server, SERVER_HARDWARE));
+        port(bridge, CLIENT_PORT, client, CLIENT_MAC) + port(bridge, SERVER_PORT, server, SERVER_MAC));
     for (var each : addresses) {
       script.append("addr replace ").append(address(each, each.gateway(), bridge.device()));
     }
@@ -93,19 +93,19 @@ final class TestPods implements AutoCloseable {
     for (var each : addresses) {
       // A new bridge cannot look for an IPv6 neighbour until it has verified its link-local address, after a second.
       script.append("neigh replace %s lladdr %s dev %s nud stale\n"
-          .formatted(IpSyntax.text(each.server()), SERVER_HARDWARE, bridge.device()));
+          .formatted(IpSyntax.text(each.server()), SERVER_MAC, bridge.device()));
     }
-    tools.feed(script.toString(), "ip", "-batch", "-");
+    tools.runWithInput(script.toString(), "ip", "-batch", "-");
     configure(client, TestAddresses::client);
     configure(server, TestAddresses::server);
     writeRules();
   }
 
-  private static String port(PodBridge bridge, String name, NetworkNamespace namespace, String hardware) {
+  private static String port(PodBridge bridge, String name, NetworkNamespace namespace, String mac) {
     return """
         link add %1$s mtu %2$d type veth peer name eth0 mtu %2$d address %3$s netns %4$s
         link set %1$s master %5$s up
-        """.formatted(name, bridge.mtu(), hardware, namespace.path(), bridge.device());
+        """.formatted(name, bridge.mtu(), mac, namespace.path(), bridge.device());
   }
 
   private static String address(TestAddresses network, InetAddress address, String device) {
@@ -120,7 +120,7 @@ final class TestPods implements AutoCloseable {
       script.append("addr add ").append(address(each, own.apply(each), "eth0"))
           .append("route add default via ").append(IpSyntax.text(each.gateway())).append('\n');
     }
-    tools.feed(script.toString(), "nsenter", "--net=" + namespace.path(), "ip", "-batch", "-");
+    tools.runWithInput(script.toString(), "nsenter", "--net=" + namespace.path(), "ip", "-batch", "-");
   }
 
   /** Writes or restores the {@link TestRules}; reloading a firewall deletes all tables. */
@@ -129,13 +129,13 @@ final class TestPods implements AutoCloseable {
     for (var each : addresses) {
       script.append(TestRules.of(each));
     }
-    tools.feed(script.toString(), "nft", "-f", "-");
+    tools.runWithInput(script.toString(), "nft", "-f", "-");
   }
 
   /** Runs commands that fail if there is nothing to do, and ignores their errors. */
-  private void attempt(String script) throws InterruptedException {
+  private void runIgnoringErrors(String script) throws InterruptedException {
     try {
-      tools.feed(script, "ip", "-force", "-batch", "-");
+      tools.runWithInput(script, "ip", "-force", "-batch", "-");
     } catch (ToolFailure expected) {
       LOG.debug("Ignoring errors for self-test devices that already exist or are already gone: {}",
           expected.getMessage());

@@ -1,7 +1,7 @@
 /**
  * Caches Services together with their endpoint slices, for the proxy and DNS.
  *
- * <p>Start at {@link dev.keelson.agent.network.service.ServiceBook}. It owns two informers, whose threads call
+ * <p>Start at {@link dev.keelson.agent.network.service.ServiceCache}. It owns two informers, whose threads call
  * the listeners.
  *
  * <p>Must not know: how they are used.

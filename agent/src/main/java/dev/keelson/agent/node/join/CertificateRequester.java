@@ -28,7 +28,7 @@ final class CertificateRequester {
   /** Slower polling for a serving certificate: the agent works meanwhile, and approval may take hours. */
   private static final Backoff SERVING_PAUSES = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(10));
   /** Enough for the approving and signing controllers; manual approval may take longer. */
-  private static final Duration WAIT_MAX = Duration.ofMinutes(10);
+  private static final Duration APPROVAL_TIMEOUT = Duration.ofMinutes(10);
 
   private final ApiClient client;
   private final InstantSource clock;
@@ -39,22 +39,23 @@ final class CertificateRequester {
   }
 
   /** Requests the node's client certificate. */
-  Identity identity(String nodeName) throws IOException, InterruptedException {
-    var application = NodeCredentials.apply(nodeName);
-    var key = create("node-csr-", application.pem(), "kubernetes.io/kube-apiserver-client-kubelet",
+  Identity requestClientCert(String nodeName) throws IOException, InterruptedException {
+    var csr = NodeCredentials.createCsr(nodeName);
+    var key = create("node-csr-", csr.pem(), "kubernetes.io/kube-apiserver-client-kubelet",
         KeyUsage.CLIENT_AUTH);
-    return await(key, application, PAUSES, WAIT_MAX);
+    return await(key, csr, PAUSES, APPROVAL_TIMEOUT);
   }
 
   /** Requests the node's serving certificate for these names. */
-  Identity serving(String nodeName, ServingNames names, Duration limit) throws IOException, InterruptedException {
-    var application = NodeCredentials.apply(nodeName, names);
-    var key = create("csr-", application.pem(), "kubernetes.io/kubelet-serving", KeyUsage.SERVER_AUTH);
+  Identity requestServingCert(String nodeName, ServingNames names, Duration limit) throws IOException,
+      InterruptedException {
+    var csr = NodeCredentials.createCsr(nodeName, names);
+    var key = create("csr-", csr.pem(), "kubernetes.io/kubelet-serving", KeyUsage.SERVER_AUTH);
     LOG.info("Requested a serving certificate: CertificateSigningRequest {}", key.name());
-    return await(key, application, SERVING_PAUSES, limit);
+    return await(key, csr, SERVING_PAUSES, limit);
   }
 
-  private Identity await(ObjectKey key, NodeCredentials.Application application, Backoff pauses, Duration limit)
+  private Identity await(ObjectKey key, NodeCredentials.Csr csr, Backoff pauses, Duration limit)
       throws IOException, InterruptedException {
     var end = clock.instant().plus(limit);
     return Wait.forever().backingOff(pauses).<Identity, IOException>untilPresent(() -> {
@@ -65,14 +66,14 @@ final class CertificateRequester {
       var status = client.get(CertificateSigningRequest.TYPE, key).status();
       var certificate = status.certificate();
       if (certificate.length > 0) {
-        return Optional.of(application.granted(NodeCredentials.chain(certificate, key.name())));
+        return Optional.of(csr.toIdentity(NodeCredentials.chain(certificate, key.name())));
       }
-      refuse(key, status);
+      throwIfDenied(key, status);
       return Optional.empty();
     }).orElseThrow();
   }
 
-  private static void refuse(ObjectKey key, CertificateSigningRequestStatus status) throws IOException {
+  private static void throwIfDenied(ObjectKey key, CertificateSigningRequestStatus status) throws IOException {
     for (var condition : status.conditions()) {
       var type = condition.type();
       if (type.equals("Denied") || type.equals("Failed")) {

@@ -34,8 +34,8 @@ public final class Joining {
           + " (\"keelson token\" on a server prints the value)";
 
   /** A node must start without its cluster too, so addresses that it already has get less time than new ones. */
-  private static final Duration KNOWN_ADDRESS_MAX = Duration.ofSeconds(3);
-  private static final Duration NEW_ADDRESS_MAX = Duration.ofSeconds(15);
+  private static final Duration KNOWN_ADDRESS_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration NEW_ADDRESS_TIMEOUT = Duration.ofSeconds(15);
 
   /** Retries in this process: on a slow machine, the first request of each process times out while classes load. */
   private static final int ATTEMPTS_MAX = 10;
@@ -70,7 +70,7 @@ public final class Joining {
     var damage = membership.repair();
     var problem = damage.isPresent() ? damage : membership.problem();
     if (problem.isEmpty()) {
-      return ticket.isPresent() ? compare(ticket.get()) : List.of();
+      return ticket.isPresent() ? checkTicket(ticket.get()) : List.of();
     }
     var given = ticket.orElseThrow(() -> new UserError(problem.get() + REMEDY));
     LOG.info("Joining {}, because {}", String.join(", ", given.servers()), problem.get());
@@ -83,7 +83,7 @@ public final class Joining {
           : new UserError(problem.get() + ", and " + refused.getMessage() + "; then run \"keelson rejoin TOKEN@SERVER\""
               + " on this machine", refused);
     }
-    if (damage.isEmpty() && !membership.kubeconfigs().isEmpty() && isAnother(cluster)) {
+    if (damage.isEmpty() && !membership.kubeconfigs().isEmpty() && isOtherCluster(cluster)) {
       LOG.warn("{} is not the cluster that this node belonged to before; joining it", cluster.server());
     }
     join(given, cluster);
@@ -114,16 +114,16 @@ public final class Joining {
     }
   }
 
-  private boolean isAnother(DiscoveredCluster cluster) throws IOException {
+  private boolean isOtherCluster(DiscoveredCluster cluster) throws IOException {
     return Collections.disjoint(cluster.authorities(), Kubeconfig.authorities(membership.kubeconfigs().getFirst()));
   }
 
   /** Tries the stored credentials at the ticket's servers. Uses the token only if that fails, so it may be expired. */
-  private List<String> compare(JoinTicket ticket) throws IOException, InterruptedException {
+  private List<String> checkTicket(JoinTicket ticket) throws IOException, InterruptedException {
     var known = membership.givenServers();
     var added = ticket.servers().stream().filter(server -> !known.contains(server)).toList();
-    var limit = added.isEmpty() ? KNOWN_ADDRESS_MAX : NEW_ADDRESS_MAX;
-    var responses = ask(ticket.servers(), limit);
+    var limit = added.isEmpty() ? KNOWN_ADDRESS_TIMEOUT : NEW_ADDRESS_TIMEOUT;
+    var responses = probeServers(ticket.servers(), limit);
     if (responses.stream().anyMatch(response -> response.verdict() == Verdict.ACCEPTED)) {
       if (!known.equals(ticket.servers())) {
         LOG.info("Using the addresses of --join from now on: {}", String.join(", ", ticket.servers()));
@@ -157,7 +157,7 @@ public final class Joining {
           String.join(", ", refusing), unusable.getMessage());
       return false;
     }
-    if (isAnother(cluster)) {
+    if (isOtherCluster(cluster)) {
       throw new UserError("this node belongs to another cluster than " + cluster.server() + ": to move it there, run"
           + " \"keelson reset\" or delete " + membership.directory() + ", and join again; to stay, remove --join");
     }
@@ -167,7 +167,7 @@ public final class Joining {
   }
 
   /** Tries the node's credentials at all servers in parallel, until one accepts them. */
-  private List<Response> ask(List<String> servers, Duration limit) throws IOException, InterruptedException {
+  private List<Response> probeServers(List<String> servers, Duration limit) throws IOException, InterruptedException {
     var credentials = Kubeconfig.read(membership.kubeconfigs().getFirst());
     var arriving = new LinkedBlockingQueue<Response>(servers.size());
     var requests = servers.stream().map(server -> Threads.start("join check",

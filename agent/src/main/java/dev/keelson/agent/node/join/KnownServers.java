@@ -48,7 +48,7 @@ public final class KnownServers {
   private KnownServers(Path file, List<Path> kubeconfigs, List<String> unverified) throws IOException {
     this.file = file;
     this.kubeconfigs = List.copyOf(kubeconfigs);
-    this.cluster = cluster(Kubeconfig.authorities(kubeconfigs.getFirst()));
+    this.cluster = clusterId(Kubeconfig.authorities(kubeconfigs.getFirst()));
     this.unverified = List.copyOf(unverified);
   }
 
@@ -76,7 +76,7 @@ public final class KnownServers {
   }
 
   /** Returns a hash of the CAs and given servers; "" without a private CA, since a public one certifies others too. */
-  private String cluster(List<X509Certificate> authorities) throws IOException {
+  private String clusterId(List<X509Certificate> authorities) throws IOException {
     if (authorities.isEmpty()) {
       return "";
     }
@@ -116,8 +116,8 @@ public final class KnownServers {
   }
 
   /** Keeps the servers for a start with these CAs. Call it before they are written to the kubeconfig files. */
-  synchronized void expect(List<X509Certificate> authorities) throws IOException {
-    var next = cluster(authorities);
+  synchronized void prepareForCas(List<X509Certificate> authorities) throws IOException {
+    var next = clusterId(authorities);
     if (!next.equals(cluster)) {
       former = cluster;
       cluster = next;

@@ -101,7 +101,7 @@ public final class MemberTransport implements Transport, AutoCloseable {
   /** Asks a server about a certificate that is not valid yet, because this machine's clock may be the wrong one. */
   private Optional<String> rejection() {
     try {
-      return membership.isEarly() && send(new Request("GET", "/api", "", new byte[0])).status() == 401
+      return membership.isNotYetValid() && send(new Request("GET", "/api", "", new byte[0])).status() == 401
           ? Optional.of("this node's certificate is not valid yet, because it was issued with a wrong clock")
           : Optional.empty();
     } catch (IOException | Refusal | Unreachable undecided) {
@@ -114,7 +114,7 @@ public final class MemberTransport implements Transport, AutoCloseable {
     try {
       var due = membership.renewalDue();
       if (clock.instant().isBefore(due)) {
-        return membership.isEarly() ? CHECK_PERIOD : until(due);
+        return membership.isNotYetValid() ? CHECK_PERIOD : until(due);
       }
       membership.renew(new RestClient(this));
       reconnect();
@@ -163,12 +163,12 @@ public final class MemberTransport implements Transport, AutoCloseable {
   }
 
   @Override
-  public Answer send(Request request) {
+  public Response send(Request request) {
     return servers.send(request);
   }
 
   @Override
-  public Flow open(Request request) {
+  public StreamingResponse open(Request request) {
     return servers.open(request);
   }
 

@@ -90,7 +90,8 @@ public final class Membership {
     }
     LOG.warn("Restoring this node's credentials, which are damaged in {}", String.join(", ", damaged));
     var first = usable.getFirst();
-    keep(usable.stream().map(Kubeconfig::server).toList(), first.authorities(), first.user(), first.identity());
+    writeKubeconfigs(usable.stream().map(Kubeconfig::server).toList(), first.authorities(), first.user(),
+        first.identity());
     return Optional.empty();
   }
 
@@ -117,22 +118,23 @@ public final class Membership {
     Files.createDirectories(
         directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     try (var transport = cluster.connect()) {
-      var identity = new CertificateRequester(new RestClient(transport), clock).identity(nodeName);
-      keep(servers, cluster.authorities(), identity);
+      var identity = new CertificateRequester(new RestClient(transport), clock).requestClientCert(nodeName);
+      writeKubeconfigs(servers, cluster.authorities(), identity);
     }
   }
 
   /** Replaces the given addresses with others of the same cluster. */
   void useServers(List<String> servers) throws IOException {
     var old = credentials().getFirst();
-    keep(servers, old.authorities(), old.identity());
+    writeKubeconfigs(servers, old.authorities(), old.identity());
   }
 
-  private void keep(List<String> servers, List<X509Certificate> authorities, Identity identity) throws IOException {
-    keep(servers, authorities, user(), identity);
+  private void writeKubeconfigs(List<String> servers, List<X509Certificate> authorities, Identity identity)
+      throws IOException {
+    writeKubeconfigs(servers, authorities, user(), identity);
   }
 
-  private void keep(List<String> servers, List<X509Certificate> authorities, String user, Identity identity)
+  private void writeKubeconfigs(List<String> servers, List<X509Certificate> authorities, String user, Identity identity)
       throws IOException {
     for (int i = 0; i < servers.size(); i++) {
       AtomicFile.writeSecret(directory.resolve("server-" + i + SUFFIX),
@@ -143,7 +145,7 @@ public final class Membership {
   }
 
   /** Whether the certificate is not valid yet: this clock is behind, or the signer's was ahead. */
-  boolean isEarly() throws IOException {
+  boolean isNotYetValid() throws IOException {
     return clock.instant().isBefore(credentials().getFirst().identity().certificate().getNotBefore().toInstant());
   }
 
@@ -164,27 +166,28 @@ public final class Membership {
   /** Gets a certificate for a new key; {@code client} uses the old one. */
   void renew(ApiClient client) throws IOException, InterruptedException {
     var old = credentials();
-    keep(old.stream().map(Kubeconfig::server).toList(), old.getFirst().authorities(),
-        new CertificateRequester(client, clock).identity(nodeName));
+    writeKubeconfigs(old.stream().map(Kubeconfig::server).toList(), old.getFirst().authorities(),
+        new CertificateRequester(client, clock).requestClientCert(nodeName));
   }
 
   /** Trusts these CAs, and gets a certificate from the first. Returns false if there was nothing to do. */
   boolean adopt(List<X509Certificate> authorities, ApiClient client) throws IOException, InterruptedException {
     var old = credentials();
-    if (old.stream().allMatch(each -> each.authorities().equals(authorities) && isOf(authorities, each.identity()))) {
+    if (old.stream().allMatch(each -> each.authorities().equals(authorities)
+        && isSignedByFirst(authorities, each.identity()))) {
       return false;
     }
-    var identity = isOf(authorities, old.getFirst().identity())
-        ? old.getFirst().identity() : new CertificateRequester(client, clock).identity(nodeName);
-    if (!isOf(authorities, identity)) {
+    var identity = isSignedByFirst(authorities, old.getFirst().identity())
+        ? old.getFirst().identity() : new CertificateRequester(client, clock).requestClientCert(nodeName);
+    if (!isSignedByFirst(authorities, identity)) {
       throw new IOException("the cluster's controllers still sign with the old CA: restart \"keelson controllers\"");
     }
-    keep(old.stream().map(Kubeconfig::server).toList(), authorities, identity);
+    writeKubeconfigs(old.stream().map(Kubeconfig::server).toList(), authorities, identity);
     return true;
   }
 
   /** Whether the first of these CAs has signed the certificate. */
-  static boolean isOf(List<X509Certificate> authorities, Identity identity) {
+  static boolean isSignedByFirst(List<X509Certificate> authorities, Identity identity) {
     return Certificates.isSignedBy(identity.certificate(), authorities.getFirst());
   }
 

@@ -17,14 +17,14 @@ import org.slf4j.event.Level;
 /** Waits for a server that is started together with the agent. */
 final class ServerWait {
   private static final Logger LOG = LoggerFactory.getLogger(ServerWait.class);
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   /** How long a closed port is tried before the cause is logged. */
-  private static final Duration CLOSED_MAX = Duration.ofSeconds(30);
+  private static final Duration PORT_TIMEOUT = Duration.ofSeconds(30);
   /** A controller signs a new token a moment after it is created, or after its own start. */
-  private static final Duration SIGNING_MAX = Duration.ofSeconds(15);
+  private static final Duration SIGNING_TIMEOUT = Duration.ofSeconds(15);
   /** After that, a wrong address is more likely than a slow start. */
   private static final Duration WARN_AFTER = Duration.ofMinutes(5);
-  private static final Duration CONNECT_MAX = Duration.ofSeconds(1);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
   private ServerWait() {}
 
@@ -34,7 +34,7 @@ final class ServerWait {
     while (true) {
       awaitPort(ticket.servers(), clock);
       try {
-        return ClusterDiscovery.verify(ticket, clock, SIGNING_MAX);
+        return ClusterDiscovery.verify(ticket, clock, SIGNING_TIMEOUT);
       } catch (UserError failed) {
         if (!ClusterDiscovery.isUndecided(failed)) {
           throw failed;
@@ -48,14 +48,14 @@ final class ServerWait {
 
   /** Only connects, because TLS would slow the server's start. */
   private static void awaitPort(List<String> servers, InstantSource clock) throws InterruptedException {
-    var end = clock.instant().plus(CLOSED_MAX);
-    Wait.forever().every(PAUSE)
+    var end = clock.instant().plus(PORT_TIMEOUT);
+    Wait.forever().every(POLL_INTERVAL)
         .until(() -> servers.stream().anyMatch(ServerWait::accepts) || !clock.instant().isBefore(end));
   }
 
   private static boolean accepts(String server) {
     try {
-      new ServerAddress(server).choose(CONNECT_MAX);
+      new ServerAddress(server).choose(CONNECT_TIMEOUT);
       return true;
     } catch (IOException refused) {
       return false;

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Maintains the certificate of the agent's HTTPS port. It is self-signed until the cluster has signed one, which is
  * stored and renewed. An annotation of the Node tells the API servers whether they can verify it. The worker "serving
- * certificate" owns the fields, except that other threads read {@code signed} and write {@code rotated}.
+ * certificate" owns the fields, except that other threads read {@code signed} and write {@code rotatedCas}.
  */
 public final class ServingCertificate implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ServingCertificate.class);
@@ -46,8 +46,8 @@ public final class ServingCertificate implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofHours(1);
   private static final Duration PAUSE_MIN = Duration.ofSeconds(5);
   /** The cluster deletes a request that has been pending for longer. */
-  private static final Duration APPROVAL_MAX = Duration.ofDays(1);
-  private static final Duration OPTIONAL_APPROVAL_MAX = Duration.ofMinutes(2);
+  private static final Duration APPROVAL_TIMEOUT = Duration.ofDays(1);
+  private static final Duration OPTIONAL_APPROVAL_TIMEOUT = Duration.ofMinutes(2);
 
   private final Settings settings;
   private final ApiClient client;
@@ -56,7 +56,7 @@ public final class ServingCertificate implements AutoCloseable {
   private final LongAdder renewalErrors = new LongAdder();
   private volatile Optional<Identity> signed;
   /** The cluster's CAs after a rotation, the one that signs first; empty before. */
-  private volatile List<X509Certificate> rotated = List.of();
+  private volatile List<X509Certificate> rotatedCas = List.of();
   private Server presenter = _ -> { };
   private Supplier<List<InetAddress>> optionalAddresses = List::of;
   /** The optional addresses of the last request. If they were not granted, only a renewal requests them again. */
@@ -103,21 +103,21 @@ public final class ServingCertificate implements AutoCloseable {
   }
 
   private boolean serves(Identity identity, ServingNames names) {
-    var authorities = rotated.isEmpty() ? settings.authorities() : rotated;
-    return NodeCredentials.serves(identity, names, authorities, clock.instant());
+    var authorities = rotatedCas.isEmpty() ? settings.authorities() : rotatedCas;
+    return NodeCredentials.isValidFor(identity, names, authorities, clock.instant());
   }
 
   /** Requests a certificate of the first of these CAs if necessary, and returns whether no other one is in use. */
   boolean adopt(List<X509Certificate> authorities) {
-    if (!authorities.equals(rotated)) {
-      rotated = authorities;
+    if (!authorities.equals(rotatedCas)) {
+      rotatedCas = authorities;
       worker.wake();
     }
-    return signed.map(this::isOfPresentAuthority).orElse(true);
+    return signed.map(this::isFromCurrentCa).orElse(true);
   }
 
-  private boolean isOfPresentAuthority(Identity identity) {
-    return rotated.isEmpty() || Membership.isOf(rotated, identity);
+  private boolean isFromCurrentCa(Identity identity) {
+    return rotatedCas.isEmpty() || Membership.isSignedByFirst(rotatedCas, identity);
   }
 
   /** Returns the identity with which the server starts. Call it before {@link #start}. */
@@ -126,7 +126,7 @@ public final class ServingCertificate implements AutoCloseable {
   }
 
   private Identity selfSigned() {
-    return NodeCredentials.serving(
+    return NodeCredentials.selfSigned(
         new Issuer(clock, new SecureRandom()), settings.nodeName(), settings.names(), SELF_SIGNED_LIFETIME);
   }
 
@@ -167,7 +167,7 @@ public final class ServingCertificate implements AutoCloseable {
     if (signed.filter(identity -> clock.instant().isBefore(Membership.renewalDue(identity.certificate())))
         .filter(identity -> !clock.instant().isBefore(identity.certificate().getNotBefore().toInstant()))
         .filter(identity -> optional.equals(requested) || serves(identity, names(optional)))
-        .filter(this::isOfPresentAuthority).isEmpty() && mayRequest()) {
+        .filter(this::isFromCurrentCa).isEmpty() && mayRequest()) {
       var identity = request(optional);
       requested = optional;
       server.present(identity);
@@ -181,23 +181,23 @@ public final class ServingCertificate implements AutoCloseable {
   }
 
   private ServingNames names(List<InetAddress> optional) {
-    return settings.names().and(new ServingNames(List.of(), optional));
+    return settings.names().union(new ServingNames(List.of(), optional));
   }
 
   private Identity request(List<InetAddress> optional) throws IOException, InterruptedException {
     if (!optional.isEmpty()) {
       try {
-        return request(names(optional), OPTIONAL_APPROVAL_MAX);
+        return request(names(optional), OPTIONAL_APPROVAL_TIMEOUT);
       } catch (IOException refused) {
         LOG.warn("Requesting a serving certificate without --node-external-ip: {}", refused.getMessage());
       }
     }
-    return request(settings.names(), APPROVAL_MAX);
+    return request(settings.names(), APPROVAL_TIMEOUT);
   }
 
   private Identity request(ServingNames names, Duration limit) throws IOException, InterruptedException {
     try {
-      return new CertificateRequester(client, clock).serving(settings.nodeName(), names, untilExpiry(limit));
+      return new CertificateRequester(client, clock).requestServingCert(settings.nodeName(), names, untilExpiry(limit));
     } catch (IOException | Refusal | Unreachable failed) {
       renewalErrors.increment();
       throw failed;

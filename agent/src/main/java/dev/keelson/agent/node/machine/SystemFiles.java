@@ -56,10 +56,10 @@ final class SystemFiles {
   /** Returns the free and total PIDs. Each thread takes one. */
   Capacity processes() throws IOException {
     var kernel = machinePaths.proc().resolve("sys/kernel");
-    long most = Math.min(Long.parseLong(line(kernel.resolve("pid_max"), "32768")),
+    long limit = Math.min(Long.parseLong(line(kernel.resolve("pid_max"), "32768")),
         Long.parseLong(line(kernel.resolve("threads-max"), "32768")));
     var load = LOAD.matcher(line(machinePaths.proc().resolve("loadavg"), ""));
-    return new Capacity(load.find() ? most - Long.parseLong(load.group(1)) : most, most);
+    return new Capacity(load.find() ? limit - Long.parseLong(load.group(1)) : limit, limit);
   }
 
   /** Returns bytes by resource name, such as {@code hugepages-2Mi}. */
@@ -71,7 +71,7 @@ final class SystemFiles {
         for (var size : sizes) {
           var name = HUGE_PAGES.matcher(size.getFileName().toString());
           if (name.matches()) {
-            found.put("hugepages-" + binary(Long.parseLong(name.group(1))),
+            found.put("hugepages-" + binarySize(Long.parseLong(name.group(1))),
                 Long.parseLong(line(size.resolve("nr_hugepages"), "0")) * Long.parseLong(name.group(1)) * KIBI);
           }
         }
@@ -80,7 +80,7 @@ final class SystemFiles {
     return found;
   }
 
-  private static String binary(long kibi) {
+  private static String binarySize(long kibi) {
     long mebi = kibi / KIBI;
     return mebi == 0 ? kibi + "Ki" : mebi % KIBI == 0 ? mebi / KIBI + "Gi" : mebi + "Mi";
   }
@@ -103,9 +103,9 @@ final class SystemFiles {
   }
 
   /** Reads with one large buffer, because some kernel files return data only to the first read. */
-  private static String line(Path file, String absent) throws IOException {
+  private static String line(Path file, String fallback) throws IOException {
     if (!Files.isReadable(file)) {
-      return absent;
+      return fallback;
     }
     try (var stream = Files.newInputStream(file)) {
       return new String(stream.readNBytes(LINE_BYTES_MAX), StandardCharsets.UTF_8).strip();

@@ -62,11 +62,11 @@ public final class Readiness {
    *
    * @param name the subject of "... has not responded"
    */
-  public void watch(String name, Duration limit, Runnable request) {
+  public void runWatched(String name, Duration limit, Runnable request) {
     var message = name + " has not responded for more than " + limit.toSeconds() + " s";
     var overdue = new CompletableFuture<Boolean>().completeOnTimeout(true, limit.toMillis(), TimeUnit.MILLISECONDS);
-    var reported = overdue.thenAccept(late -> {
-      if (late && stalls.add(message)) {
+    var reported = overdue.thenAccept(timedOut -> {
+      if (timedOut && stalls.add(message)) {
         LOG.warn("The node has stalled: {}", message);
         failed.accept(message);
         changed.run();

@@ -34,7 +34,7 @@ public final class Environment {
     var variables = new Variables(pod, container, addresses, objects, allocatable,
         new KeyReferences(pod.namespace(), container, objects, files));
     try {
-      var all = new LinkedHashMap<>(ServiceLinks.of(known(pod)));
+      var all = new LinkedHashMap<>(ServiceLinks.of(availableServices(pod)));
       var budget = new TextBudget();
       for (var item : container.envFrom()) {
         variables.importInto(all, item, budget);
@@ -71,7 +71,7 @@ public final class Environment {
   }
 
   /** A static pod does not wait for the API, which may depend on that pod. */
-  private List<Service> known(Pod pod) throws InterruptedException {
+  private List<Service> availableServices(Pod pod) throws InterruptedException {
     try {
       return services(pod);
     } catch (Unreachable | Refusal failed) {

@@ -14,7 +14,7 @@ public final class Expansion {
   }
 
   /** An unknown variable is an error, because the resulting path would be wrong. */
-  public static String expandWhole(String text, Map<String, String> variables) throws ConfigFailure {
+  public static String expandStrict(String text, Map<String, String> variables) throws ConfigFailure {
     var missing = new ArrayList<String>();
     var expanded = expand(text, name -> {
       var value = variables.get(name);

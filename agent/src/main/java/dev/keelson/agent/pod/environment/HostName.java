@@ -17,13 +17,13 @@ public final class HostName {
   /** Like {@link #of(Pod)}, but returns the fully qualified name if {@code setHostnameAsFQDN} is set. */
   public static String of(Pod pod, String domain) {
     var name = of(pod);
-    var full = full(pod, domain);
-    boolean asked = pod.spec().setHostnameAsFQDN().orElse(false);
-    return asked && !name.isEmpty() && !full.isEmpty() ? full : name;
+    var qualified = fqdn(pod, domain);
+    boolean wantsFqdn = pod.spec().setHostnameAsFQDN().orElse(false);
+    return wantsFqdn && !name.isEmpty() && !qualified.isEmpty() ? qualified : name;
   }
 
   /** Returns {@code name.subdomain.namespace.svc.domain}; empty for a pod without a subdomain, or with an override. */
-  static String full(Pod pod, String domain) {
+  static String fqdn(Pod pod, String domain) {
     var subdomain = pod.spec().subdomain();
     return subdomain.isEmpty() || !override(pod).isEmpty() ? ""
         : ownName(pod) + "." + subdomain + "." + pod.namespace() + ".svc." + domain;

@@ -6,7 +6,7 @@ import java.util.List;
 /** Writes the {@code /etc/hosts} of a pod. */
 public final class HostsFile {
   /** Programs, and Kubernetes' conformance tests, recognise a managed file by its first line. */
-  private static final String OWN = """
+  private static final String POD_HEADER = """
       # Kubernetes-managed hosts file.
       127.0.0.1\tlocalhost
       ::1\tlocalhost ip6-localhost ip6-loopback
@@ -16,17 +16,17 @@ public final class HostsFile {
       fe00::2\tip6-allrouters
       """;
 
-  private static final String OF_NODE = "# Kubernetes-managed hosts file (host network).\n";
+  private static final String HOST_NETWORK_HEADER = "# Kubernetes-managed hosts file (host network).\n";
   private static final String ALIASES = "\n# Entries added by HostAliases.\n";
 
   private HostsFile() {}
 
   /** Returns the file's text. {@code nodeHosts} is the text of the node's own file, for hostNetwork pods. */
   public static String text(Pod pod, List<String> podAddresses, String domain, String nodeHosts) {
-    boolean ofNode = pod.spec().hostNetwork();
-    var text = new StringBuilder(ofNode ? OF_NODE + nodeHosts : OWN);
-    if (!ofNode) {
-      var full = HostName.full(pod, domain);
+    boolean usesHostNetwork = pod.spec().hostNetwork();
+    var text = new StringBuilder(usesHostNetwork ? HOST_NETWORK_HEADER + nodeHosts : POD_HEADER);
+    if (!usesHostNetwork) {
+      var full = HostName.fqdn(pod, domain);
       podAddresses.forEach(address -> text.append(address).append('\t').append(full.isEmpty() ? "" : full + "\t")
           .append(HostName.ownName(pod)).append('\n'));
     }

@@ -47,7 +47,7 @@ final class KeyReferences {
       var from = item.valueFrom();
       from.fileKeyRef().toOptional().ifPresent(reference -> addKey(Origin.of(reference), reference.key()));
       for (var source : Source.values()) {
-        source.in(from).ifPresent(reference -> addKey(Origin.of(reference), reference.key()));
+        source.selectorIn(from).ifPresent(reference -> addKey(Origin.of(reference), reference.key()));
       }
     }
   }

@@ -67,9 +67,9 @@ public final class PodDns {
 
   private static DNSPolicy policy(PodSpec spec, String clusterDnsAddress) {
     var policy = spec.dnsPolicy().orElse(DNSPolicy.CLUSTER_FIRST);
-    boolean ofNode = policy == DNSPolicy.CLUSTER_FIRST && spec.hostNetwork();
+    boolean inheritsFromNode = policy == DNSPolicy.CLUSTER_FIRST && spec.hostNetwork();
     boolean wantsCluster = policy == DNSPolicy.CLUSTER_FIRST || policy == DNSPolicy.CLUSTER_FIRST_WITH_HOST_NET;
-    return ofNode || (wantsCluster && clusterDnsAddress.isEmpty()) ? DNSPolicy.DEFAULT : policy;
+    return inheritsFromNode || (wantsCluster && clusterDnsAddress.isEmpty()) ? DNSPolicy.DEFAULT : policy;
   }
 
   private static DnsConfig cluster(Pod pod, String address, String domain, DnsConfig node) {

@@ -38,9 +38,9 @@ import java.util.function.Supplier;
  */
 public final class ReferencedObjects {
   /** How long a container waits for a newer version of a known object. Requests that are lost take a minute to fail. */
-  private static final Duration WAIT = Duration.ofSeconds(5);
+  private static final Duration REFRESH_TIMEOUT = Duration.ofSeconds(5);
   /** The shorter wait between a timeout and the next response, because a pod may need many objects. */
-  private static final Duration WAIT_IN_OUTAGE = Duration.ofMillis(500);
+  private static final Duration OUTAGE_TIMEOUT = Duration.ofMillis(500);
 
   private static final int SERVER_ERRORS = 500;
 
@@ -49,7 +49,7 @@ public final class ReferencedObjects {
       List.of(Duration.ofMillis(20), Duration.ofMillis(80), Duration.ofMillis(300));
 
   private final ApiClient client;
-  private final KnownObjects known;
+  private final ObjectCache known;
   /** The objects that this {@link #round} has read; empty if every read goes to the API. */
   private final Optional<Set<Reference>> readInRound;
   /** Serializes {@link #fetchMissing}, because pods share most of their objects. */
@@ -57,10 +57,10 @@ public final class ReferencedObjects {
   private volatile boolean outage;
 
   public ReferencedObjects(ApiClient client) {
-    this(client, new KnownObjects(), Optional.empty());
+    this(client, new ObjectCache(), Optional.empty());
   }
 
-  private ReferencedObjects(ApiClient client, KnownObjects known, Optional<Set<Reference>> readInRound) {
+  private ReferencedObjects(ApiClient client, ObjectCache known, Optional<Set<Reference>> readInRound) {
     this.client = client;
     this.known = known;
     this.readInRound = readInRound;
@@ -96,8 +96,8 @@ public final class ReferencedObjects {
   }
 
   /** Pins the objects that the pod's variables and image pulls need in the cache, until {@link #release}. */
-  public void keep(Pod pod) {
-    known.keep(pod.uid(), Reference.allOf(pod));
+  public void pin(Pod pod) {
+    known.pin(pod.uid(), Reference.allOf(pod));
   }
 
   public void release(String podUid) {
@@ -145,8 +145,8 @@ public final class ReferencedObjects {
     }
     var request = Threads.submit("objects", () -> fetch(reference));
     try {
-      return request.get((outage ? WAIT_IN_OUTAGE : WAIT).toMillis(), TimeUnit.MILLISECONDS);
-    } catch (TimeoutException silence) {
+      return request.get((outage ? OUTAGE_TIMEOUT : REFRESH_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException timedOut) {
       outage = true; // The request continues: a late response is cached, and ends the outage.
       return last.get();
     } catch (ExecutionException failed) {
@@ -160,12 +160,12 @@ public final class ReferencedObjects {
   private List<ObjectNode> fetch(Reference reference) throws InterruptedException {
     var key = reference.key();
     var type = ResourceType.of(reference.type());
-    var answer = retry(() -> key.name().isEmpty() ? client.list(type, Selection.of(key.namespace())).items()
+    var objects = retry(() -> key.name().isEmpty() ? client.list(type, Selection.of(key.namespace())).items()
         : client.find(type, key).stream().toList());
     outage = false;
-    known.put(reference, answer);
+    known.put(reference, objects);
     readInRound.ifPresent(read -> read.add(reference));
-    return answer;
+    return objects;
   }
 
   private static List<ObjectNode> retry(Supplier<List<ObjectNode>> request) throws InterruptedException {

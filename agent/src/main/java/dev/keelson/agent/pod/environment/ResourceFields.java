@@ -29,8 +29,8 @@ public final class ResourceFields {
     var resource = path.substring(dot + 1);
     var amount = (isLimit ? container.resources().limits() : container.resources().requests()).getOrZero(resource);
     if (isLimit && amount.amount().signum() == 0) {
-      var ofPod = pod.spec().resources().limits().getOrZero(resource);
-      amount = ofPod.amount().signum() == 0 ? Quantity.parse(allocatable.getOrDefault(resource, "0")) : ofPod;
+      var podLimit = pod.spec().resources().limits().getOrZero(resource);
+      amount = podLimit.amount().signum() == 0 ? Quantity.parse(allocatable.getOrDefault(resource, "0")) : podLimit;
     }
     var divisor = reference.divisor();
     var unit = divisor.amount().signum() == 0 ? BigDecimal.ONE : divisor.amount();

@@ -27,7 +27,7 @@ public enum Source {
   public record Selector(Source source, String name, String key, boolean optional) {}
 
   /** Empty if the item does not refer to an object of this kind. */
-  public Optional<Selector> in(EnvFromSource item) {
+  public Optional<Selector> selectorIn(EnvFromSource item) {
     return switch (this) {
       case CONFIG_MAP -> item.configMapRef().toOptional().map(ref -> selector(ref.name(), "", ref.optional()));
       case SECRET -> item.secretRef().toOptional().map(ref -> selector(ref.name(), "", ref.optional()));
@@ -35,7 +35,7 @@ public enum Source {
   }
 
   /** Empty if the value does not come from an object of this kind. */
-  public Optional<Selector> in(EnvVarSource from) {
+  public Optional<Selector> selectorIn(EnvVarSource from) {
     return switch (this) {
       case CONFIG_MAP ->
           from.configMapKeyRef().toOptional().map(ref -> selector(ref.name(), ref.key(), ref.optional()));

@@ -19,7 +19,7 @@ record Variables(Pod pod, Container container, Addresses addresses, ReferencedOb
       throws ConfigFailure, InterruptedException {
     var prefix = item.prefix();
     for (var source : Source.values()) {
-      var reference = source.in(item);
+      var reference = source.selectorIn(item);
       if (reference.isPresent()) {
         var key = new ObjectKey(pod.namespace(), reference.get().name());
         for (var each : source.contents(objects, key, reference.get().optional()).orElseGet(TreeMap::new).entrySet()) {
@@ -48,7 +48,7 @@ record Variables(Pod pod, Container container, Addresses addresses, ReferencedOb
       return keys.fromFile(from.fileKeyRef());
     }
     for (var source : Source.values()) {
-      var reference = source.in(from);
+      var reference = source.selectorIn(from);
       if (reference.isPresent()) {
         return keys.fromObject(reference.get());
       }

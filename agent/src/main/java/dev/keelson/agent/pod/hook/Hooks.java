@@ -1,7 +1,7 @@
 package dev.keelson.agent.pod.hook;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.keelson.agent.pod.probe.Commands;
+import dev.keelson.agent.pod.probe.ContainerExec;
 import dev.keelson.agent.pod.probe.wire.Deadline;
 import dev.keelson.agent.pod.probe.wire.Dial;
 import dev.keelson.agent.pod.probe.wire.HttpGet;
@@ -19,12 +19,12 @@ import java.util.List;
 
 /** Runs the lifecycle hooks of containers. Each call blocks until the hook, if there is one, has finished. */
 public final class Hooks {
-  private static final String AGENT = "kube-lifecycle/" + Release.LATEST;
+  private static final String USER_AGENT = "kube-lifecycle/" + Release.LATEST;
 
-  private final Commands commands;
+  private final ContainerExec commands;
   private final InstantSource clock;
 
-  public Hooks(Commands commands, InstantSource clock) {
+  public Hooks(ContainerExec commands, InstantSource clock) {
     this.commands = commands;
     this.clock = clock;
   }
@@ -61,17 +61,17 @@ public final class Hooks {
     }
   }
 
-  private void run(LifecycleHandler hook, Container container, String containerId, String podAddress, Duration time)
+  private void run(LifecycleHandler hook, Container container, String containerId, String podAddress, Duration timeout)
       throws IOException, BadPort, InterruptedException {
     try {
       if (hook.hasExec()) {
-        execute(hook.exec().command(), containerId, time);
+        execute(hook.exec().command(), containerId, timeout);
       } else if (hook.hasHttpGet()) {
-        HttpGet.of(hook.httpGet(), container, podAddress, AGENT).send(Deadline.in(time, clock));
+        HttpGet.of(hook.httpGet(), container, podAddress, USER_AGENT).send(Deadline.in(timeout, clock));
       } else if (hook.hasTcpSocket()) {
-        connect(hook.tcpSocket(), container, podAddress, time);
+        connect(hook.tcpSocket(), container, podAddress, timeout);
       } else if (hook.hasSleep()) {
-        sleep(Duration.ofSeconds(hook.sleep().seconds()), time);
+        sleep(Duration.ofSeconds(hook.sleep().seconds()), timeout);
       }
     } catch (IOException failure) {
       // An interrupt shows up as an IOException of the socket.
@@ -82,24 +82,24 @@ public final class Hooks {
     }
   }
 
-  private void execute(List<String> command, String containerId, Duration time)
+  private void execute(List<String> command, String containerId, Duration timeout)
       throws IOException, InterruptedException {
-    var result = commands.run(containerId, command, time);
+    var result = commands.run(containerId, command, timeout);
     if (result.exitCode() != 0) {
       throw new IOException("command '%s' exited with %d, message: %s".formatted(String.join(" ", command),
           result.exitCode(), JsonNodeFactory.instance.textNode(result.output())));
     }
   }
 
-  private void connect(TCPSocketAction action, Container container, String podAddress, Duration time)
+  private void connect(TCPSocketAction action, Container container, String podAddress, Duration timeout)
       throws IOException, BadPort {
     var host = action.host();
-    Dial.to(host.isEmpty() ? podAddress : host, Port.of(action.port(), container), Deadline.in(time, clock))
+    Dial.to(host.isEmpty() ? podAddress : host, Port.of(action.port(), container), Deadline.in(timeout, clock))
         .close();
   }
 
-  private static void sleep(Duration asked, Duration max) throws InterruptedException {
-    Thread.sleep(max.isZero() || asked.compareTo(max) < 0 ? asked : max);
+  private static void sleep(Duration requested, Duration max) throws InterruptedException {
+    Thread.sleep(max.isZero() || requested.compareTo(max) < 0 ? requested : max);
   }
 
   /** Formats {@code Exec lifecycle hook ([false]) for Container "c" in Pod "p_ns(uid)" failed - error: ...} */

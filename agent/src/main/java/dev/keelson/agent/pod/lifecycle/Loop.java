@@ -18,15 +18,15 @@ import org.slf4j.LoggerFactory;
  */
 public final class Loop implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Loop.class);
-  private static final Duration IDLE = Duration.ofSeconds(1);
+  private static final Duration IDLE_WAIT = Duration.ofSeconds(1);
 
   private final Timers timers;
   private final InstantSource clock;
-  private final Consumer<Throwable> fault;
+  private final Consumer<Throwable> onFatalError;
   private final Worker worker;
 
   /** Set once, before the worker starts. */
-  private Runnable afterwards = () -> { };
+  private Runnable afterBatch = () -> { };
   private boolean inBatch;
   /** The worker releases and replaces this after each task and each batch. Other threads wait for it. */
   private volatile CountDownLatch progress = new CountDownLatch(1);
@@ -34,25 +34,26 @@ public final class Loop implements AutoCloseable {
   /**
    * The loop starts with {@link #begin}, because objects that it calls may need it in their constructors.
    *
-   * @param fault is called after an {@link Error}, which stops the loop; a task that throws an exception is only logged
+   * @param onFatalError is called after an {@link Error}, which stops the loop; a task that throws an exception is only
+   *     logged
    */
-  public Loop(Timers timers, InstantSource clock, Consumer<Throwable> fault) {
-    this(timers, clock, fault, Workers.SYSTEM);
+  public Loop(Timers timers, InstantSource clock, Consumer<Throwable> onFatalError) {
+    this(timers, clock, onFatalError, Workers.SYSTEM);
   }
 
-  Loop(Timers timers, InstantSource clock, Consumer<Throwable> fault, Workers workers) {
+  Loop(Timers timers, InstantSource clock, Consumer<Throwable> onFatalError, Workers workers) {
     this.timers = timers;
     this.clock = clock;
-    this.fault = fault;
+    this.onFatalError = onFatalError;
     this.worker = workers.named("pod lifecycle").onPlatformThread().build(() -> {
       runOrStop(this::endBatch);
       return Next.after(untilNext());
     });
   }
 
-  /** Starts the loop. {@code afterwards} runs after each batch of tasks and timers. */
-  public void begin(Runnable afterwards) {
-    this.afterwards = afterwards;
+  /** Starts the loop. {@code afterBatch} runs after each batch of tasks and timers. */
+  public void begin(Runnable afterBatch) {
+    this.afterBatch = afterBatch;
     worker.start();
   }
 
@@ -62,14 +63,14 @@ public final class Loop implements AutoCloseable {
   }
 
   /** Holds a permit while the task waits, so that no sender's backlog delays the others. Only for other threads. */
-  public void post(Semaphore share, Runnable work) {
+  public void post(Semaphore permits, Runnable work) {
     try {
-      share.acquire();
+      permits.acquire();
       post(() -> {
-        share.release();
+        permits.release();
         work.run();
       });
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
@@ -98,7 +99,7 @@ public final class Loop implements AutoCloseable {
   private void endBatch() {
     inBatch = false;
     timers.advance(clock.instant());
-    afterwards.run();
+    afterBatch.run();
     signalProgress();
   }
 
@@ -113,13 +114,13 @@ public final class Loop implements AutoCloseable {
       step.run();
     } catch (RuntimeException | Error broken) {
       worker.cancel();
-      fault.accept(broken);
+      onFatalError.accept(broken);
     }
   }
 
   private Duration untilNext() {
-    var wait = timers.next().map(time -> Duration.between(clock.instant(), time)).orElse(IDLE);
-    return wait.compareTo(IDLE) > 0 ? IDLE : wait;
+    var wait = timers.next().map(time -> Duration.between(clock.instant(), time)).orElse(IDLE_WAIT);
+    return wait.compareTo(IDLE_WAIT) > 0 ? IDLE_WAIT : wait;
   }
 
   /** Waits for the running task, and drops the queued ones. */
@@ -128,7 +129,7 @@ public final class Loop implements AutoCloseable {
     worker.cancel();
     try {
       var _ = worker.awaitEnd(ChronoUnit.FOREVER.getDuration());
-    } catch (InterruptedException hurried) {
+    } catch (InterruptedException interruption) {
       Thread.currentThread().interrupt();
     }
   }

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public record LostPods(ApiClient client, String node, InstantSource clock) {
   private static final Logger LOG = LoggerFactory.getLogger(LostPods.class);
 
-  /** Sets no reason, like the node controller; see {@link Report#isOverruled}. A failure is only logged. */
+  /** Sets no reason, like the node controller; see {@link Report#isMarkedUnready}. A failure is only logged. */
   public void markUnready(Predicate<Pod> isLost) {
     try {
       client.list(Pod.TYPE, Selection.ofFields("spec.nodeName=" + node)).stream()

@@ -2,11 +2,11 @@ package dev.keelson.agent.pod.lifecycle;
 
 import com.fasterxml.jackson.core.io.NumberInput;
 import dev.keelson.agent.pod.Action;
-import dev.keelson.agent.pod.PodMachine;
-import dev.keelson.agent.pod.PodMemory;
+import dev.keelson.agent.pod.PodRunRestorer;
+import dev.keelson.agent.pod.PodStateMachine;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.Step;
-import dev.keelson.agent.pod.resize.SizeMemory;
+import dev.keelson.agent.pod.resize.SizeRecovery;
 import dev.keelson.agent.pod.spec.RunSpec;
 import dev.keelson.agent.pod.status.PodStatuses;
 import dev.keelson.agent.pod.status.ResizeStatus;
@@ -31,14 +31,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Drives the life cycle of every pod: passes events of the API and the runtime to
- * {@link dev.keelson.agent.pod.PodMachine}, passes the resulting actions to the runtime, and reports the new status.
- * Only the worker of {@link Loop} calls it.
+ * {@link dev.keelson.agent.pod.PodStateMachine}, passes the resulting actions to the runtime, and reports the new
+ * status. Only the worker of {@link Loop} calls it.
  */
 public final class PodLifecycle<S extends TrackedPod> {
   private static final Logger LOG = LoggerFactory.getLogger(PodLifecycle.class);
 
   private final Map<String, S> podByUid = new HashMap<>();
-  private final Set<S> touched = new LinkedHashSet<>();
+  private final Set<S> dirty = new LinkedHashSet<>();
   private final Timers timers;
   private final PodRuntime<S> runtime;
   private final Resizes<S> resizes;
@@ -56,23 +56,23 @@ public final class PodLifecycle<S extends TrackedPod> {
   /** Called by an informer. */
   public void podChanged(Optional<Pod> before, Optional<Pod> after) {
     var uid = after.map(Pod::uid).orElse("");
-    before.filter(old -> !old.uid().equals(uid)).ifPresent(old -> guarded(old, () -> gone(old.uid())));
-    after.ifPresent(pod -> guarded(pod, () -> pod(pod)));
+    before.filter(old -> !old.uid().equals(uid)).ifPresent(old -> runIsolated(old, () -> untrack(old.uid())));
+    after.ifPresent(pod -> runIsolated(pod, () -> pod(pod)));
   }
 
   /** The informer has delivered all pods, so resizes may begin. */
-  public void complete() {
-    resizes.complete();
-    podByUid.values().stream().filter(tracked -> tracked.resize.progress().isPresent()).forEach(touched::add);
+  public void markSynced() {
+    resizes.markSynced();
+    podByUid.values().stream().filter(tracked -> tracked.resize.progress().isPresent()).forEach(dirty::add);
   }
 
   /** Runs work for one pod, so that its failure affects no other. */
-  public void guarded(Pod pod, Runnable work) {
+  public void runIsolated(Pod pod, Runnable work) {
     try {
       work.run();
     } catch (RuntimeException failed) {
       LOG.atError().addKeyValue("pod", ObjectKey.of(pod)).setCause(failed).log("Failed to sync pod");
-      runtime.failed(pod, failed);
+      runtime.syncFailed(pod, failed);
     }
   }
 
@@ -80,21 +80,22 @@ public final class PodLifecycle<S extends TrackedPod> {
     var tracked = podByUid.get(pod.uid());
     if (tracked != null) {
       // After a restore of the store, the API has an older status than the one that was reported.
-      tracked.overruled |= Report.isOverruled(pod) || version(pod) < version(tracked.pod) || isUndone(tracked, pod);
-      tracked.pod = resizes.desire(tracked, pod);
-      runtime.changed(tracked);
+      tracked.overwritten |= Report.isMarkedUnready(pod) || version(pod) < version(tracked.pod)
+          || isReportLost(tracked, pod);
+      tracked.pod = resizes.updateDesired(tracked, pod);
+      runtime.podUpdated(tracked);
       handle(tracked, new Signal.SpecChanged(RunSpec.of(tracked.pod)));
       return;
     }
-    var allocated = SizeMemory.allocated(pod);
-    var known = PodMemory.of(allocated);
-    var first = known.map(run -> PodMachine.resume(run, timers.now()))
-        .orElseGet(() -> PodMachine.begin(RunSpec.of(allocated), timers.now()));
-    runtime.track(allocated, known.orElseGet(first::run)).ifPresent(place -> {
-      podByUid.put(pod.uid(), place);
-      place.pod = resizes.desire(place, pod);
-      known.ifPresent(_ -> runtime.adopt(place));
-      take(place, first);
+    var allocated = SizeRecovery.allocated(pod);
+    var known = PodRunRestorer.of(allocated);
+    var first = known.map(run -> PodStateMachine.resume(run, timers.now()))
+        .orElseGet(() -> PodStateMachine.begin(RunSpec.of(allocated), timers.now()));
+    runtime.track(allocated, known.orElseGet(first::run)).ifPresent(added -> {
+      podByUid.put(pod.uid(), added);
+      added.pod = resizes.updateDesired(added, pod);
+      known.ifPresent(_ -> runtime.adopt(added));
+      applyStep(added, first);
     });
   }
 
@@ -102,15 +103,15 @@ public final class PodLifecycle<S extends TrackedPod> {
    * Whether the API had the last report and has lost it. A write that timed out can still arrive after a newer one,
    * because the kernel keeps sending what a closed connection holds.
    */
-  private static boolean isUndone(TrackedPod tracked, Pod pod) {
-    return !Coverage.agreeOnContainers(pod.status(), tracked.reported)
-        && Coverage.agreeOnContainers(tracked.pod.status(), tracked.reported);
+  private static boolean isReportLost(TrackedPod tracked, Pod pod) {
+    return !StatusComparison.agreeOnContainers(pod.status(), tracked.reported)
+        && StatusComparison.agreeOnContainers(tracked.pod.status(), tracked.reported);
   }
 
   /** Applies a signal, unless the pod has been deleted from the API meanwhile. */
   public void handle(S tracked, Signal signal) {
     if (exists(tracked)) {
-      guarded(tracked.pod, () -> take(tracked, PodMachine.on(tracked.run, signal, timers.now())));
+      runIsolated(tracked.pod, () -> applyStep(tracked, PodStateMachine.on(tracked.run, signal, timers.now())));
     }
   }
 
@@ -118,50 +119,50 @@ public final class PodLifecycle<S extends TrackedPod> {
     return tracked.equals(podByUid.get(tracked.uid()));
   }
 
-  private void take(S tracked, Step step) {
+  private void applyStep(S tracked, Step step) {
     if (step.run().hasEnded() && !tracked.run.hasEnded()) {
       resizes.release(tracked);
     }
     tracked.run = step.run();
     for (var action : step.actions()) {
       if (action instanceof Action.StartContainer(var container, _)) {
-        tracked.resize.created(container.name());
+        tracked.resize.markCreated(container.name());
       }
-      guarded(tracked.pod, () -> runtime.act(tracked, action));
+      runIsolated(tracked.pod, () -> runtime.act(tracked, action));
     }
-    touched.add(tracked);
-    tracked.run.wakeAt().filter(tracked.wakeAt::isAfter).ifPresent(time -> wake(tracked, time));
+    dirty.add(tracked);
+    tracked.run.wakeAt().filter(tracked.wakeAt::isAfter).ifPresent(time -> scheduleTick(tracked, time));
   }
 
-  private void wake(S tracked, Instant time) {
+  private void scheduleTick(S tracked, Instant time) {
     tracked.wakeAt = time;
     var uid = tracked.uid(); // The timer would keep the whole pod in memory until then, possibly for days.
     timers.at(time, () -> {
-      var there = podByUid.get(uid);
-      if (there != null && there.wakeAt.equals(time)) {
-        there.wakeAt = Instant.MAX;
-        handle(there, new Signal.Tick());
+      var current = podByUid.get(uid);
+      if (current != null && current.wakeAt.equals(time)) {
+        current.wakeAt = Instant.MAX;
+        handle(current, new Signal.Tick());
       }
     });
   }
 
-  private void gone(String uid) {
+  private void untrack(String uid) {
     var tracked = podByUid.remove(uid);
     if (tracked != null) {
       resizes.release(tracked);
-      runtime.gone(tracked);
+      runtime.podDeleted(tracked);
     }
   }
 
   /** Advances resizes, and reports the newest status of each pod that has changed since the last call. */
   public void flush() {
     for (var queue = resizes.queue(); !queue.isEmpty(); queue = resizes.queue()) {
-      queue.forEach(tracked -> guarded(tracked.pod, () -> resizes.admit(tracked)));
+      queue.forEach(tracked -> runIsolated(tracked.pod, () -> resizes.admit(tracked)));
     }
-    List.copyOf(touched).stream().filter(this::exists)
-        .forEach(tracked -> guarded(tracked.pod, () -> resizes.actuate(tracked)));
-    touched.forEach(tracked -> guarded(tracked.pod, () -> report(tracked)));
-    touched.clear();
+    List.copyOf(dirty).stream().filter(this::exists)
+        .forEach(tracked -> runIsolated(tracked.pod, () -> resizes.actuate(tracked)));
+    dirty.forEach(tracked -> runIsolated(tracked.pod, () -> report(tracked)));
+    dirty.clear();
   }
 
   private void report(S tracked) {
@@ -171,13 +172,13 @@ public final class PodLifecycle<S extends TrackedPod> {
     runtime.addWaitingReason(tracked, status);
     runtime.addDeviceHealth(tracked, status, tracked.reported);
     boolean remove = tracked.run.isRemovable() && !tracked.removed;
-    if (remove || tracked.overruled || !Coverage.covers(tracked.reported, status)) {
-      tracked.wasResized |= !Coverage.resizeConditions(tracked.reported).isEmpty();
+    if (remove || tracked.overwritten || !StatusComparison.covers(tracked.reported, status)) {
+      tracked.wasResized |= !StatusComparison.resizeConditions(tracked.reported).isEmpty();
       if (hasStarted(status) && !hasStarted(tracked.reported)) {
-        runtime.started(tracked);
+        runtime.podStarted(tracked);
       }
       tracked.reported = PodStatus.of(FrozenTrees.freeze(status.tree())); // kept as long as the pod
-      tracked.overruled = false;
+      tracked.overwritten = false;
       tracked.removed = remove;
       var patch = tracked.wasResized ? StatusPatch.removingResizeConditions(status) : status;
       outbox.accept(ObjectKey.of(tracked.pod), new Report(tracked.uid(), patch, tracked.run.isRemovable()));

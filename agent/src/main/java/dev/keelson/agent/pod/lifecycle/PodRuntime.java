@@ -26,7 +26,7 @@ public interface PodRuntime<S extends TrackedPod> {
 
   void act(S tracked, Action action);
 
-  void changed(S tracked);
+  void podUpdated(S tracked);
 
   /** Admits the size that {@code resized} has, or returns why not. */
   Optional<PendingResize> admitResize(S tracked, Pod resized);
@@ -35,10 +35,10 @@ public interface PodRuntime<S extends TrackedPod> {
   void resize(S tracked, ResizePlan plan, Consumer<ResizeResult> done);
 
   /** Called when the pod is gone from the API. */
-  void gone(S tracked);
+  void podDeleted(S tracked);
 
   /** Called after an unexpected exception for this pod, which has been logged. Other pods are not affected. */
-  default void failed(Pod pod, RuntimeException cause) {}
+  default void syncFailed(Pod pod, RuntimeException cause) {}
 
   List<String> hostAddresses(S tracked);
 
@@ -47,5 +47,5 @@ public interface PodRuntime<S extends TrackedPod> {
   default void addWaitingReason(S tracked, PodStatus status) {}
 
   /** Called when the pod leaves the phase Pending without having failed. */
-  default void started(S pod) {}
+  default void podStarted(S pod) {}
 }

@@ -14,7 +14,7 @@ public record Report(String uid, PodStatus status, boolean remove) {
    * Whether a controller has marked the pod as not ready, so that its status must be written again. Controllers do that
    * to the pods of an unresponsive node, and set no reason; the agent always sets one.
    */
-  public static boolean isOverruled(Pod pod) {
+  public static boolean isMarkedUnready(Pod pod) {
     return pod.status().condition("Ready").filter(ready -> ready.isFalse() && ready.reason().isEmpty()).isPresent();
   }
 }

@@ -23,7 +23,7 @@ final class Resizes<S extends TrackedPod> {
   /** Deferred resizes are tried when a pod ends or is resized. This period covers a node that has grown. */
   private static final Duration DEFERRED_RETRY = Duration.ofSeconds(30);
 
-  private static final Backoff FAILED = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
+  private static final Backoff FAILURE_BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
   private final Timers timers;
   private final PodRuntime<S> runtime;
@@ -33,10 +33,10 @@ final class Resizes<S extends TrackedPod> {
   private final Set<S> waiting = new LinkedHashSet<>();
 
   /** Whether all pods of the node are known. Until then, the node seems to have more room than it has. */
-  private boolean complete;
+  private boolean synced;
 
   /** Whether something has happened since the last round of admission that may change its result. */
-  private boolean due;
+  private boolean admissionDue;
 
   private boolean timerSet;
 
@@ -46,20 +46,20 @@ final class Resizes<S extends TrackedPod> {
     this.signals = signals;
   }
 
-  void complete() {
-    complete = true;
+  void markSynced() {
+    synced = true;
   }
 
   /** Records the desired size from an updated pod, and returns that pod with the allocated size. */
-  Pod desire(S tracked, Pod pod) {
-    boolean changed = tracked.resize.desire(PodSize.of(pod));
+  Pod updateDesired(S tracked, Pod pod) {
+    boolean changed = tracked.resize.setDesired(PodSize.of(pod));
     if (tracked.resize.isAllocated()) {
       waiting.remove(tracked);
       return pod;
     }
     if (changed) {
       waiting.add(tracked);
-      due = true;
+      admissionDue = true;
     }
     return tracked.resize.allocated().applyTo(pod);
   }
@@ -67,15 +67,15 @@ final class Resizes<S extends TrackedPod> {
   /** Forgets the pod's pending resize, and retries the others, because resources may have become free. */
   void release(S tracked) {
     waiting.remove(tracked);
-    due = true;
+    admissionDue = true;
   }
 
   /** Returns the pods to {@link #admit} now, in kubelet's order. A pod that does not fit blocks no other. */
   List<S> queue() {
-    if (!complete || !due) {
+    if (!synced || !admissionDue) {
       return List.of();
     }
-    due = false;
+    admissionDue = false;
     return waiting.stream().sorted(Comparator.<S, Boolean>comparing(Resizes::grows)
         .thenComparingLong(each -> -(long) each.pod.spec().priority().orElse(0))
         .thenComparing(each -> QosClass.of(each.pod.spec()) != QosClass.GUARANTEED)).toList();
@@ -101,7 +101,7 @@ final class Resizes<S extends TrackedPod> {
     tracked.resize.allocate(tracked.generation());
     tracked.pod = resized;
     runtime.act(tracked, ResizeEvents.started(resized, tracked.generation()));
-    runtime.changed(tracked);
+    runtime.podUpdated(tracked);
     signals.accept(tracked, new Signal.SpecChanged(RunSpec.of(resized)));
   }
 
@@ -115,7 +115,7 @@ final class Resizes<S extends TrackedPod> {
       timerSet = true;
       timers.after(DEFERRED_RETRY, () -> {
         timerSet = false;
-        due = true;
+        admissionDue = true;
       });
     }
     signals.accept(tracked, new Signal.Tick());
@@ -123,18 +123,18 @@ final class Resizes<S extends TrackedPod> {
 
   /** Takes the next step towards the allocated size, if there is one. Called after each change of the pod. */
   void actuate(S tracked) {
-    if (!complete || tracked.resize.progress().isEmpty() || !tracked.run.isSandboxed()
+    if (!synced || tracked.resize.progress().isEmpty() || !tracked.run.isSandboxed()
         || tracked.run.killAt().isPresent()) {
       return;
     }
     tracked.resize.toRestart(tracked.run).forEach(name -> signals.accept(tracked, new Signal.ResizeNeedsRestart(name)));
-    tracked.resize.plan(tracked.run, timers.now())
+    tracked.resize.beginAttempt(tracked.run, timers.now())
         .ifPresent(plan -> runtime.resize(tracked, plan, result -> finish(tracked, plan, result)));
   }
 
   private void finish(S tracked, ResizePlan plan, ResizeResult result) {
     var before = tracked.resize.progress().orElseThrow();
-    var retry = timers.now().plus(FAILED.after(before.failures() + 1));
+    var retry = timers.now().plus(FAILURE_BACKOFF.after(before.failures() + 1));
     tracked.resize.finish(plan, result, tracked.run, retry);
     var after = tracked.resize.progress();
     if (after.isEmpty()) {

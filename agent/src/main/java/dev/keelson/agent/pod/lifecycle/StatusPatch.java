@@ -16,7 +16,7 @@ final class StatusPatch {
   /** Returns a copy of the status with directives that delete the resize conditions that it lacks. */
   static PodStatus removingResizeConditions(PodStatus status) {
     var patch = status.copy();
-    var present = Coverage.resizeConditions(status);
+    var present = StatusComparison.resizeConditions(status);
     ResizeStatus.CONDITIONS.stream().filter(type -> !present.contains(type))
         .forEach(type -> patch.editConditions().add(PodCondition.of(directive("delete")).setType(type)));
     return patch;

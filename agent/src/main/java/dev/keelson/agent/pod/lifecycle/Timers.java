@@ -18,7 +18,7 @@ public final class Timers {
 
   private final PriorityQueue<Entry> entries =
       new PriorityQueue<>(Comparator.comparing(Entry::at).thenComparingLong(Entry::order));
-  private long ordered;
+  private long nextOrder;
   private Instant now;
 
   private record Entry(Instant at, long order, Runnable action) {}
@@ -37,7 +37,7 @@ public final class Timers {
   }
 
   public void at(Instant time, Runnable action) {
-    entries.add(new Entry(time, ordered++, action));
+    entries.add(new Entry(time, nextOrder++, action));
   }
 
   Optional<Instant> next() {

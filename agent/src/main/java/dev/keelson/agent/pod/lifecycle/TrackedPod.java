@@ -20,7 +20,7 @@ public abstract class TrackedPod {
   boolean wasResized;
 
   /** Whether the status in the API has been overwritten since the last report. */
-  boolean overruled;
+  boolean overwritten;
 
   /** Whether the deletion of the pod's object has been requested. */
   boolean removed;

@@ -26,11 +26,11 @@ final class UnsentReports {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path directory;
-  private final Map<ObjectKey, Report> found = new LinkedHashMap<>();
+  private final Map<ObjectKey, Report> loaded = new LinkedHashMap<>();
   private final ReentrantLock lock = new ReentrantLock();
 
   /** The reports on disk, by pod uid. */
-  private final Map<String, Report> kept = new HashMap<>();
+  private final Map<String, Report> saved = new HashMap<>();
 
   private UnsentReports(Path directory) {
     this.directory = directory;
@@ -54,29 +54,29 @@ final class UnsentReports {
       var entry = JSON.readTree(Files.readAllBytes(file));
       if (entry.path("status") instanceof ObjectNode status) {
         var report = new Report(entry.path("uid").asText(), PodStatus.of(status), entry.path("remove").asBoolean());
-        found.put(new ObjectKey(entry.path("namespace").asText(), entry.path("name").asText()), report);
-        kept.put(report.uid(), report);
+        loaded.put(new ObjectKey(entry.path("namespace").asText(), entry.path("name").asText()), report);
+        saved.put(report.uid(), report);
         return;
       }
       LOG.warn("Discarding the empty pod status in {}", file);
-    } catch (IOException garbled) {
-      LOG.warn("Discarding the unreadable pod status in {}: {}", file, garbled.getMessage());
+    } catch (IOException unreadable) {
+      LOG.warn("Discarding the unreadable pod status in {}: {}", file, unreadable.getMessage());
     }
     Files.delete(file); // the machine crashed during the write
   }
 
   /** Returns the reports that {@link #open} has loaded. */
-  Map<ObjectKey, Report> found() {
-    return Map.copyOf(found);
+  Map<ObjectKey, Report> loaded() {
+    return Map.copyOf(loaded);
   }
 
   /** Must be called before the containers are deleted. */
-  void keep(ObjectKey key, Report report) {
+  void save(ObjectKey key, Report report) {
     lock.lock();
     try {
-      if (kept.containsKey(report.uid())
+      if (saved.containsKey(report.uid())
           || !report.status().json().findValues(ContainerState.TERMINATED_FIELD).isEmpty()) {
-        kept.put(report.uid(), report);
+        saved.put(report.uid(), report);
         write(key, report);
       }
     } catch (IOException full) {
@@ -92,9 +92,9 @@ final class UnsentReports {
     var entry = JSON.createObjectNode().put("namespace", key.namespace()).put("name", key.name())
         .put("uid", report.uid()).put("remove", report.remove());
     entry.set("status", report.status().json());
-    var draft = directory.resolve(report.uid() + ".new");
-    Files.write(draft, JSON.writeValueAsBytes(entry));
-    Files.move(draft, file(report), StandardCopyOption.ATOMIC_MOVE);
+    var tempFile = directory.resolve(report.uid() + ".new");
+    Files.write(tempFile, JSON.writeValueAsBytes(entry));
+    Files.move(tempFile, file(report), StandardCopyOption.ATOMIC_MOVE);
   }
 
   private Path file(Report report) {
@@ -102,10 +102,10 @@ final class UnsentReports {
   }
 
   /** Deletes a report that was written or whose pod is gone, unless a newer one has replaced it. */
-  void delivered(Report report) {
+  void discard(Report report) {
     lock.lock();
     try {
-      if (kept.remove(report.uid(), report)) {
+      if (saved.remove(report.uid(), report)) {
         Files.deleteIfExists(file(report));
       }
     } catch (IOException failed) {
@@ -115,10 +115,10 @@ final class UnsentReports {
     }
   }
 
-  boolean isKept(Report report) {
+  boolean isSaved(Report report) {
     lock.lock();
     try {
-      return kept.containsKey(report.uid());
+      return saved.containsKey(report.uid());
     } finally {
       lock.unlock();
     }

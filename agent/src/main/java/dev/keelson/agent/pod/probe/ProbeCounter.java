@@ -13,8 +13,8 @@ record ProbeCounter(boolean last, int run, Optional<Boolean> reported) {
   static final ProbeCounter EMPTY = new ProbeCounter(false, 0, Optional.empty());
 
   ProbeCounter count(boolean passed, ProbeSettings probe) {
-    int now = passed == last ? run + 1 : 1;
-    boolean enough = now >= (passed ? probe.successes() : probe.failures());
-    return new ProbeCounter(passed, now, enough ? Optional.of(passed) : reported);
+    int consecutive = passed == last ? run + 1 : 1;
+    boolean enough = consecutive >= (passed ? probe.successes() : probe.failures());
+    return new ProbeCounter(passed, consecutive, enough ? Optional.of(passed) : reported);
   }
 }

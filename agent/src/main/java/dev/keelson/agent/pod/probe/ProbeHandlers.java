@@ -5,7 +5,7 @@ import dev.keelson.agent.pod.environment.Environment;
 import dev.keelson.agent.pod.probe.ProbeResult.Verdict;
 import dev.keelson.agent.pod.probe.wire.Deadline;
 import dev.keelson.agent.pod.probe.wire.Dial;
-import dev.keelson.agent.pod.probe.wire.HealthCheck;
+import dev.keelson.agent.pod.probe.wire.GrpcHealthCheck;
 import dev.keelson.agent.pod.probe.wire.HttpGet;
 import dev.keelson.agent.pod.probe.wire.Port;
 import dev.keelson.agent.pod.probe.wire.Port.BadPort;
@@ -27,10 +27,10 @@ import java.util.List;
  *
  * @param container the container's spec, for its variables and the names of its ports
  */
-record ProbeHandlers(Commands commands, InstantSource clock, Container container, String containerId,
+record ProbeHandlers(ContainerExec commands, InstantSource clock, Container container, String containerId,
     String podAddress) {
   /** The User-Agent of kubelet; some servers accept its requests without authentication. */
-  private static final String AGENT = "kube-probe/" + Release.LATEST;
+  private static final String USER_AGENT = "kube-probe/" + Release.LATEST;
 
   private static final int SUCCESS_FROM = 200;
   private static final int REDIRECT_FROM = 300;
@@ -42,12 +42,12 @@ record ProbeHandlers(Commands commands, InstantSource clock, Container container
       return () -> exec(probe.exec(), timeout);
     }
     if (probe.hasHttpGet()) {
-      return withPort(() -> get(HttpGet.of(probe.httpGet(), container, podAddress, AGENT), timeout));
+      return withPort(() -> get(HttpGet.of(probe.httpGet(), container, podAddress, USER_AGENT), timeout));
     }
     if (probe.hasTcpSocket()) {
       return withPort(() -> connect(probe.tcpSocket(), timeout));
     }
-    return withPort(() -> check(probe.grpc(), timeout));
+    return withPort(() -> checkGrpc(probe.grpc(), timeout));
   }
 
   private ProbeResult exec(ExecAction action, Duration timeout) throws InterruptedException {
@@ -64,8 +64,8 @@ record ProbeHandlers(Commands commands, InstantSource clock, Container container
       var result = commands.run(containerId, command, timeout);
       return result.exitCode() == 0 ? ProbeResult.SUCCESS : ProbeResult.failed(result.output());
     } catch (IOException failure) {
-      boolean late = !clock.instant().isBefore(begun.plus(timeout));
-      return late
+      boolean timedOut = !clock.instant().isBefore(begun.plus(timeout));
+      return timedOut
           ? ProbeResult.failed("command timed out: \"%s\" timed out after %s"
               .formatted(String.join(" ", command), GoDuration.format(timeout)))
           : new ProbeResult(Verdict.UNKNOWN, String.valueOf(failure.getMessage()));
@@ -96,9 +96,9 @@ record ProbeHandlers(Commands commands, InstantSource clock, Container container
     }
   }
 
-  private ProbeResult check(GRPCAction action, Duration timeout) throws BadPort {
+  private ProbeResult checkGrpc(GRPCAction action, Duration timeout) throws BadPort {
     int port = Port.of(IntOrString.of(action.port()), container);
-    return new HealthCheck(podAddress, port, action.service().orElse(""), AGENT).problem(timeout)
+    return new GrpcHealthCheck(podAddress, port, action.service().orElse(""), USER_AGENT).checkServing(timeout)
         .map(ProbeResult::failed).orElse(ProbeResult.SUCCESS);
   }
 

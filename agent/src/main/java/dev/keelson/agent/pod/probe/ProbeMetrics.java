@@ -1,6 +1,6 @@
 package dev.keelson.agent.pod.probe;
 
-import dev.keelson.agent.metrics.Counts;
+import dev.keelson.agent.metrics.LabelledCounter;
 import dev.keelson.agent.metrics.Timer;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.serving.metrics.Family;
@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 
 /** The results and durations of probes. A pod's series outlast restarts of its containers. Thread-safe. */
 final class ProbeMetrics {
-  private final Counts results = new Counts("prober_probe_total", "Probes of a container, by result.",
+  private final LabelledCounter results = new LabelledCounter("prober_probe_total", "Probes of a container, by result.",
       "namespace", "pod", "pod_uid", "container", "probe_type", "result");
-  private final Timer durations = new Timer("prober_probe_duration_seconds", "Duration of probes.", Timer.USUAL,
-      "namespace", "pod", "container", "probe_type");
+  private final Timer durations = new Timer("prober_probe_duration_seconds", "Duration of probes.",
+      Timer.DEFAULT_BUCKETS, "namespace", "pod", "container", "probe_type");
   private final InstantSource clock;
 
   ProbeMetrics(InstantSource clock) {

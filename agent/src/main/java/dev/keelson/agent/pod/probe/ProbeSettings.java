@@ -23,17 +23,17 @@ record ProbeSettings(
     var grace = spec.terminationGracePeriodSeconds();
     return new ProbeSettings(kind, seconds(spec.initialDelaySeconds(), 0),
         seconds(spec.periodSeconds(), DEFAULT_PERIOD), seconds(spec.timeoutSeconds(), 1),
-        number(spec.successThreshold(), 1), number(spec.failureThreshold(), DEFAULT_FAILURES),
+        orDefault(spec.successThreshold(), 1), orDefault(spec.failureThreshold(), DEFAULT_FAILURES),
         grace.isPresent() ? Optional.of(Duration.ofSeconds(Math.clamp(grace.getAsLong(), 0, Integer.MAX_VALUE)))
             : Optional.empty());
   }
 
   private static Duration seconds(int value, int fallback) {
-    return Duration.ofSeconds(number(value, fallback));
+    return Duration.ofSeconds(orDefault(value, fallback));
   }
 
   /** The API treats zero as unset. */
-  private static int number(int value, int fallback) {
+  private static int orDefault(int value, int fallback) {
     return value > 0 ? value : fallback;
   }
 }

@@ -23,18 +23,18 @@ final class ProbedContainer {
   private final ProbeLoop probeLoop;
   private final String name;
   private final Map<ProbeKind, ConfiguredProbe> probes = new EnumMap<>(ProbeKind.class);
-  private final Instant since;
+  private final Instant startedAt;
   private final Consumer<Signal> signals;
   private final BiConsumer<String, String> warn;
   private final Map<ProbeKind, Pending> pending = new EnumMap<>(ProbeKind.class);
-  private boolean over;
+  private boolean stopped;
 
-  ProbedContainer(ProbeLoop probeLoop, String name, List<ConfiguredProbe> probes, Instant since,
+  ProbedContainer(ProbeLoop probeLoop, String name, List<ConfiguredProbe> probes, Instant startedAt,
       Consumer<Signal> signals, BiConsumer<String, String> warn) {
     this.probeLoop = probeLoop;
     this.name = name;
     probes.forEach(each -> this.probes.put(each.settings().kind(), each));
-    this.since = since;
+    this.startedAt = startedAt;
     this.signals = signals;
     this.warn = warn;
   }
@@ -45,21 +45,21 @@ final class ProbedContainer {
    * Schedules the first probes.
    *
    * @param started whether the startup probe has already passed
-   * @param lateness the fraction of its period, from 0 to 1, by which each first probe is delayed
+   * @param jitter the fraction of its period, from 0 to 1, by which each first probe is delayed
    */
-  void begin(boolean started, double lateness) {
+  void begin(boolean started, double jitter) {
     if (started) {
       probes.remove(ProbeKind.STARTUP);
     }
     if (probes.containsKey(ProbeKind.STARTUP)) {
-      scheduleFirst(ProbeKind.STARTUP, lateness);
+      scheduleFirst(ProbeKind.STARTUP, jitter);
     } else {
-      scheduleOthers(lateness);
+      scheduleOthers(jitter);
     }
   }
 
   /** Cancels all probes except readiness, because the container is being stopped. */
-  void ending() {
+  void keepOnlyReadiness() {
     for (var kind : List.of(ProbeKind.STARTUP, ProbeKind.LIVENESS)) {
       probes.remove(kind);
       var open = pending.remove(kind);
@@ -69,22 +69,22 @@ final class ProbedContainer {
     }
   }
 
-  void end() {
-    over = true;
+  void stop() {
+    stopped = true;
     pending.values().forEach(Pending::cancel);
   }
 
-  private void scheduleOthers(double lateness) {
-    scheduleFirst(ProbeKind.LIVENESS, lateness);
-    scheduleFirst(ProbeKind.READINESS, lateness);
+  private void scheduleOthers(double jitter) {
+    scheduleFirst(ProbeKind.LIVENESS, jitter);
+    scheduleFirst(ProbeKind.READINESS, jitter);
   }
 
-  private void scheduleFirst(ProbeKind kind, double lateness) {
+  private void scheduleFirst(ProbeKind kind, double jitter) {
     var probe = probes.get(kind);
     if (probe != null) {
-      var due = since.plus(probe.settings().delay());
-      var put = Duration.ofNanos((long) (probe.settings().period().toNanos() * lateness));
-      schedule(probe, ProbeCounter.EMPTY, (due.isAfter(probeLoop.now()) ? due : probeLoop.now()).plus(put));
+      var due = startedAt.plus(probe.settings().delay());
+      var offset = Duration.ofNanos((long) (probe.settings().period().toNanos() * jitter));
+      schedule(probe, ProbeCounter.EMPTY, (due.isAfter(probeLoop.now()) ? due : probeLoop.now()).plus(offset));
     }
   }
 
@@ -95,7 +95,7 @@ final class ProbedContainer {
   }
 
   private void onResult(ConfiguredProbe probe, ProbeCounter probeCounter, ProbeResult result, Instant due) {
-    if (over || !probes.containsKey(probe.settings().kind())) {
+    if (stopped || !probes.containsKey(probe.settings().kind())) {
       return;
     }
     if (!result.equals(ProbeResult.SUSPENDED)) {
@@ -134,7 +134,7 @@ final class ProbedContainer {
       return true;
     }
     if (!passed) {
-      ending();
+      keepOnlyReadiness();
       signals.accept(new Signal.ProbeFailed(name, probe.kind().text(), result.text(), probe.grace()));
       return false;
     }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /** Probes the containers of a node. Thread-safe: the worker "probes" owns the state of each container. */
 public final class Prober implements AutoCloseable {
-  private final Commands commands;
+  private final ContainerExec commands;
   private final InstantSource clock;
   private final RandomGenerator random;
   private final ProbeLoop probeLoop;
@@ -35,7 +35,7 @@ public final class Prober implements AutoCloseable {
   /** Only the worker "probes" uses this map. */
   private final Map<String, ProbedContainer> containers = new HashMap<>();
 
-  Prober(Commands commands, InstantSource clock, RandomGenerator random, ProbeLoop probeLoop) {
+  Prober(ContainerExec commands, InstantSource clock, RandomGenerator random, ProbeLoop probeLoop) {
     this.commands = commands;
     this.clock = clock;
     this.random = random;
@@ -44,7 +44,7 @@ public final class Prober implements AutoCloseable {
     this.startedAt = clock.instant();
   }
 
-  public static Prober start(Commands commands, InstantSource clock, RandomGenerator random) {
+  public static Prober start(ContainerExec commands, InstantSource clock, RandomGenerator random) {
     return new Prober(commands, clock, random, new ThreadProbeLoop(clock));
   }
 
@@ -56,7 +56,7 @@ public final class Prober implements AutoCloseable {
    * @param signals is called on the prober's thread, so it must not block
    * @param warn gets the reason and message of an event, also on the prober's thread
    */
-  public void begin(Pod pod, ContainerSpec container, String containerId, String podAddress, Instant since,
+  public void startProbing(Pod pod, ContainerSpec container, String containerId, String podAddress, Instant since,
       Consumer<Signal> signals, BiConsumer<String, String> warn) {
     var handlers = new ProbeHandlers(commands, clock, container.definition(), containerId, podAddress);
     var probes = Arrays.stream(ProbeKind.values()).flatMap(kind -> configured(kind, container.definition(), handlers))
@@ -65,7 +65,7 @@ public final class Prober implements AutoCloseable {
         .toList();
     if (!probes.isEmpty()) {
       boolean started = hasStarted(pod, containerId);
-      probeLoop.post(() -> begin(containerId,
+      probeLoop.post(() -> startProbing(containerId,
           new ProbedContainer(probeLoop, container.name(), probes, since, signals, warn), started, since));
     }
   }
@@ -106,30 +106,30 @@ public final class Prober implements AutoCloseable {
         .anyMatch(each -> each.containerID().endsWith(containerId) && each.started().orElse(false));
   }
 
-  private void begin(String containerId, ProbedContainer container, boolean started, Instant since) {
+  private void startProbing(String containerId, ProbedContainer container, boolean started, Instant since) {
     var before = containers.put(containerId, container);
     if (before != null) {
-      before.end();
+      before.stop();
     }
     container.begin(started, since.isBefore(startedAt) ? random.nextDouble() : 0);
   }
 
   /** Must be called before a container is stopped: from now on, only its readiness is probed. */
-  public void ending(String containerId) {
+  public void keepOnlyReadiness(String containerId) {
     probeLoop.post(() -> {
       var container = containers.get(containerId);
       if (container != null) {
-        container.ending();
+        container.keepOnlyReadiness();
       }
     });
   }
 
   /** Stops probing, and interrupts a thread that waits for a result. */
-  public void end(String containerId) {
+  public void stopProbing(String containerId) {
     probeLoop.post(() -> {
       var container = containers.remove(containerId);
       if (container != null) {
-        container.end();
+        container.stop();
       }
     });
   }

@@ -39,9 +39,9 @@ final class ThreadProbeLoop implements ProbeLoop {
   public Pending execute(ProbeHandler handler, Consumer<ProbeResult> onResult) {
     var thread = Threads.start("probe", () -> {
       try {
-        var answer = answer(handler);
-        post(() -> onResult.accept(answer));
-      } catch (InterruptedException unneeded) {
+        var result = runProbe(handler);
+        post(() -> onResult.accept(result));
+      } catch (InterruptedException cancelled) {
         Thread.currentThread().interrupt();
       }
     });
@@ -49,7 +49,7 @@ final class ThreadProbeLoop implements ProbeLoop {
   }
 
   /** An exception must not end the probing: an event reports it, and the probe runs again. */
-  private static ProbeResult answer(ProbeHandler handler) throws InterruptedException {
+  private static ProbeResult runProbe(ProbeHandler handler) throws InterruptedException {
     try {
       return handler.execute();
     } catch (RuntimeException broken) {

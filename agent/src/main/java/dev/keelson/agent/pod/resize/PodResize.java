@@ -63,7 +63,7 @@ public final class PodResize {
   public PodResize(Pod pod) {
     allocated = PodSize.of(pod);
     desired = allocated;
-    actuated = pod.status().hasStartTime() ? SizeMemory.actuated(pod) : allocated;
+    actuated = pod.status().hasStartTime() ? SizeRecovery.actuated(pod) : allocated;
     pending = pod.status().condition(PENDING).map(found -> new Pending(
         new PendingResize(found.reason(), found.message()), found.observedGeneration()));
     pod.status().condition(IN_PROGRESS).ifPresent(found -> begin(found.observedGeneration()));
@@ -109,7 +109,7 @@ public final class PodResize {
   }
 
   /** Sets the desired size, and returns whether it has changed. */
-  public boolean desire(PodSize size) {
+  public boolean setDesired(PodSize size) {
     boolean changed = !size.equals(desired);
     if (changed) {
       desired = size;
@@ -136,13 +136,13 @@ public final class PodResize {
   }
 
   /** Records that the container is being created, with the allocated size. */
-  public void created(String container) {
+  public void markCreated(String container) {
     containers.put(container, allocated);
     uncertain.remove(container);
   }
 
   /** Records that the cgroup of an adopted container does not have the size that its status shows. */
-  public void drifted(String container, long generation) {
+  public void markDrifted(String container, long generation) {
     uncertain.add(container);
     if (progress.isEmpty()) {
       begin(generation);
@@ -175,7 +175,7 @@ public final class PodResize {
    * Begins the next attempt, unless one is under way or not due. It also waits for containers that are starting or
    * stopping with another size, because the pod's cgroup cannot shrink below theirs.
    */
-  public Optional<ResizePlan> plan(PodRun run, Instant now) {
+  public Optional<ResizePlan> beginAttempt(PodRun run, Instant now) {
     if (progress.isEmpty() || busy || now.isBefore(retryAt)) {
       return Optional.empty();
     }

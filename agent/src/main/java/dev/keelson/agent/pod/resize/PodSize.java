@@ -70,6 +70,6 @@ public record PodSize(ResourceRequirements pod, Map<String, ResourceRequirements
   }
 
   private Amounts limits(String container) {
-    return Amounts.of(container(container).limits()).positive().over(Amounts.of(pod.limits()));
+    return Amounts.of(container(container).limits()).positive().withDefaults(Amounts.of(pod.limits()));
   }
 }

@@ -12,7 +12,7 @@ public enum ContainerRole {
   /** A container for debugging, which was added later. It runs once, and the pod does not depend on it. */
   EPHEMERAL;
 
-  boolean startsAgain(int exitCode, RestartPolicy policy) {
+  boolean shouldRestart(int exitCode, RestartPolicy policy) {
     return switch (this) {
       case SIDECAR -> true;
       case EPHEMERAL -> false;

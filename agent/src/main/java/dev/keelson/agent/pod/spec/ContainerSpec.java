@@ -37,8 +37,8 @@ public record ContainerSpec(
   }
 
   /** Returns the container's own policy, or else the pod's. */
-  public RestartPolicy restartPolicy(RestartPolicy ofPod) {
-    return RestartPolicy.of(definition.restartPolicy().orElse("")).orElse(ofPod);
+  public RestartPolicy restartPolicy(RestartPolicy podPolicy) {
+    return RestartPolicy.of(definition.restartPolicy().orElse("")).orElse(podPolicy);
   }
 
   /** Returns the action of the first of the container's {@code restartPolicyRules} that matches. */
@@ -54,14 +54,14 @@ public record ContainerSpec(
   }
 
   /** A matching rule overrides the policy, but never restarts just an init container that has succeeded. */
-  public RestartAction onExit(int exitCode, RestartPolicy ofPod) {
+  public RestartAction onExit(int exitCode, RestartPolicy podPolicy) {
     boolean completed = role == ContainerRole.INIT && exitCode == 0;
     return rule(exitCode).filter(action -> !completed || action == RestartAction.RESTART_ALL_CONTAINERS).orElseGet(
-        () -> role.startsAgain(exitCode, restartPolicy(ofPod)) ? RestartAction.RESTART : RestartAction.NONE);
+        () -> role.shouldRestart(exitCode, restartPolicy(podPolicy)) ? RestartAction.RESTART : RestartAction.NONE);
   }
 
-  public boolean startsAgain(int exitCode, RestartPolicy ofPod) {
-    return onExit(exitCode, ofPod) != RestartAction.NONE;
+  public boolean shouldRestart(int exitCode, RestartPolicy podPolicy) {
+    return onExit(exitCode, podPolicy) != RestartAction.NONE;
   }
 
   /** Returns the {@code fieldPath} with which events refer to this container. */

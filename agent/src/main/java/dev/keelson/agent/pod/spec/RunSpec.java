@@ -17,7 +17,7 @@ import java.util.OptionalLong;
 public record RunSpec(
     String namespace, String name, String uid, List<ContainerSpec> containers, RestartPolicy restartPolicy,
     Optional<Duration> activeDeadline, boolean hostNetwork, boolean deleting, Duration grace) {
-  static final Duration GRACE_USUAL = Duration.ofSeconds(30);
+  static final Duration DEFAULT_GRACE = Duration.ofSeconds(30);
 
   public RunSpec {
     containers = List.copyOf(containers);
@@ -55,7 +55,7 @@ public record RunSpec(
   private static Duration grace(Pod pod) {
     return seconds(pod.metadata().deletionGracePeriodSeconds())
         .or(() -> seconds(pod.spec().terminationGracePeriodSeconds()))
-        .orElse(GRACE_USUAL);
+        .orElse(DEFAULT_GRACE);
   }
 
   /** Clamps the value, because the API accepts numbers that overflow Duration and Instant. */

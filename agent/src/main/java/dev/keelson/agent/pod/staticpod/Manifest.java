@@ -31,30 +31,30 @@ import java.util.stream.Collectors;
  */
 final class Manifest {
   /** The annotation with the hash of the manifest, which is also the pod's uid. */
-  static final String HASH = "kubernetes.io/config.hash";
+  static final String HASH_ANNOTATION = "kubernetes.io/config.hash";
 
-  static final String SOURCE = "kubernetes.io/config.source";
+  static final String SOURCE_ANNOTATION = "kubernetes.io/config.source";
 
   private Manifest() {}
 
   /** Parses a file. An error names the file, the line and the cause. */
-  static Pod pod(TextFile file, String nodeName, Consumer<String> warnings) throws IOException {
+  static Pod parse(TextFile file, String nodeName, Consumer<String> warnings) throws IOException {
     try {
-      return pod(file.text(), file.name(), nodeName, warnings);
-    } catch (BadManifest wrong) {
+      return parse(file.text(), file.name(), nodeName, warnings);
+    } catch (BadManifest invalid) {
       var settings = new SettingsFile(file);
       var _ = settings.object(); // its syntax errors are clearer than the API's
-      throw settings.error(String.valueOf(wrong.getMessage()));
+      throw settings.error(String.valueOf(invalid.getMessage()));
     }
   }
 
   /**
    * Parses the text of a manifest.
    *
-   * @param place the file's path, because the same text in another file is another pod
+   * @param filePath the file's path, because the same text in another file is another pod
    * @param warnings receives a message for each field that has no effect
    */
-  static Pod pod(String text, String place, String nodeName, Consumer<String> warnings) throws BadManifest {
+  static Pod parse(String text, String filePath, String nodeName, Consumer<String> warnings) throws BadManifest {
     if (text.isBlank()) {
       throw new BadManifest("the file is empty");
     }
@@ -63,8 +63,8 @@ final class Manifest {
       throw new BadManifest("a static pod runs without the servers and cannot be fenced; remove the annotation "
           + FencingRequest.ANNOTATION);
     }
-    var hash = hash(pod + "\nhost:" + nodeName + "\nfile:" + place);
-    place(pod, hash, nodeName);
+    var hash = hash(pod + "\nhost:" + nodeName + "\nfile:" + filePath);
+    assignToNode(pod, hash, nodeName);
     PodDefaults.pod(pod);
     pod.editStatus().setPhase(PodPhase.PENDING);
     // Pods that an earlier agent started must keep running. Pod-level resources could change their cgroup.
@@ -72,7 +72,7 @@ final class Manifest {
       warnings.accept("spec.resources has no effect in a static pod; set the resources of its containers instead");
     }
     pod.editSpec().removeResources();
-    var errors = Rules.of(Release.LATEST).withLegacyRules().create(PodRules.POD, true, pod.tree());
+    var errors = Rules.of(Release.LATEST).withLegacyRules().validateCreate(PodRules.POD, true, pod.tree());
     if (!errors.isEmpty()) {
       throw new BadManifest(
           errors.stream().map(each -> each.path() + ": " + each.body()).collect(Collectors.joining(", ")));
@@ -95,13 +95,13 @@ final class Manifest {
     }
   }
 
-  private static void place(Pod pod, String hash, String nodeName) {
+  private static void assignToNode(Pod pod, String hash, String nodeName) {
     var metadata = pod.editMetadata().setName(pod.name() + "-" + nodeName).setUid(hash);
     if (metadata.namespace().isEmpty()) {
       metadata.setNamespace("default");
     }
-    metadata.editAnnotations().put(HASH, hash);
-    metadata.editAnnotations().put(SOURCE, "file");
+    metadata.editAnnotations().put(HASH_ANNOTATION, hash);
+    metadata.editAnnotations().put(SOURCE_ANNOTATION, "file");
     var spec = pod.editSpec().setNodeName(nodeName);
     // Taints never evict static pods.
     spec.editTolerations()

@@ -27,12 +27,12 @@ import org.slf4j.LoggerFactory;
 final class ManifestDirectory {
   private static final Logger LOG = LoggerFactory.getLogger(ManifestDirectory.class);
 
-  private final Path place;
+  private final Path location;
   private final String nodeName;
-  private Map<Path, Known> files = Map.of();
+  private Map<Path, ScannedFile> files = Map.of();
   /** Files whose failure has been logged. */
   private final Set<Path> reported = new HashSet<>();
-  private boolean begun;
+  private boolean scannedOnce;
 
   /** The attributes that reveal a change of a file without reading it. */
   private record Stamp(long modified, long bytes, String file) {
@@ -48,49 +48,49 @@ final class ManifestDirectory {
    *
    * @param read whether this version was parsed; if not, {@code pod} is from an earlier version
    */
-  private record Known(Stamp stamp, boolean read, Optional<Pod> pod) {}
+  private record ScannedFile(Stamp stamp, boolean read, Optional<Pod> pod) {}
 
-  ManifestDirectory(Path place, String nodeName) {
-    this.place = place;
+  ManifestDirectory(Path location, String nodeName) {
+    this.location = location;
     this.nodeName = nodeName;
   }
 
   /** Checks the files, and returns the pods that should run now. */
-  SortedMap<ObjectKey, Pod> look() {
+  SortedMap<ObjectKey, Pod> scan() {
     try {
-      var now = new TreeMap<Path, Known>();
+      var current = new TreeMap<Path, ScannedFile>();
       for (var file : list()) {
-        look(file, now);
+        scan(file, current);
       }
-      files = now;
-      reported.retainAll(now.keySet());
-      begun = true;
+      files = current;
+      reported.retainAll(current.keySet());
+      scannedOnce = true;
     } catch (IOException unreadable) {
-      LOG.warn("Failed to list the manifests in {}; static pods stay unchanged: {}", place, unreadable.toString());
+      LOG.warn("Failed to list the manifests in {}; static pods stay unchanged: {}", location, unreadable.toString());
     }
     return pods();
   }
 
   private List<Path> list() throws IOException {
-    try (var all = Files.list(place)) {
+    try (var all = Files.list(location)) {
       return all.filter(file -> !file.getFileName().toString().startsWith(".")).filter(Files::isRegularFile).toList();
     } catch (NotDirectoryException single) {
-      return List.of(place);
+      return List.of(location);
     } catch (NoSuchFileException absent) {
       return List.of();
     }
   }
 
-  private void look(Path file, Map<Path, Known> now) {
+  private void scan(Path file, Map<Path, ScannedFile> current) {
     var before = Optional.ofNullable(files.get(file));
     try {
       var stamp = Stamp.of(file);
-      boolean same = before.map(each -> each.stamp().equals(stamp)).orElse(!begun);
-      boolean read = same && before.map(Known::read).orElse(false);
-      var pod = before.flatMap(Known::pod);
-      now.put(file, new Known(stamp, read, pod));
+      boolean same = before.map(each -> each.stamp().equals(stamp)).orElse(!scannedOnce);
+      boolean read = same && before.map(ScannedFile::read).orElse(false);
+      var pod = before.flatMap(ScannedFile::pod);
+      current.put(file, new ScannedFile(stamp, read, pod));
       if (same && !read) {
-        now.put(file, new Known(stamp, true, read(file).or(() -> pod)));
+        current.put(file, new ScannedFile(stamp, true, read(file).or(() -> pod)));
       }
     } catch (IOException gone) {
       // Deleted since it was listed, or not readable.
@@ -109,23 +109,23 @@ final class ManifestDirectory {
       throw failed; // read again at the next check: chmod does not change the stamp
     }
     try {
-      return Optional.of(Manifest.pod(TextFile.decode(file.toString(), content), nodeName,
+      return Optional.of(Manifest.parse(TextFile.decode(file.toString(), content), nodeName,
           warning -> LOG.warn("{}: {}", file, warning)));
-    } catch (IOException wrong) {
-      LOG.error("{} is not a valid pod manifest: {}", file.getFileName(), wrong.getMessage());
+    } catch (IOException invalid) {
+      LOG.error("{} is not a valid pod manifest: {}", file.getFileName(), invalid.getMessage());
       return Optional.empty();
     }
   }
 
   private SortedMap<ObjectKey, Pod> pods() {
     var pods = new TreeMap<ObjectKey, Pod>();
-    var places = new HashMap<ObjectKey, Path>();
+    var fileByPod = new HashMap<ObjectKey, Path>();
     files.forEach((file, known) -> known.pod().ifPresent(pod -> {
       var key = ObjectKey.of(pod);
       if (pods.putIfAbsent(key, pod) == null) {
-        places.put(key, file);
+        fileByPod.put(key, file);
       } else {
-        LOG.debug("Ignoring {}: {} defines a pod with the same name", file, places.get(key));
+        LOG.debug("Ignoring {}: {} defines a pod with the same name", file, fileByPod.get(key));
       }
     }));
     return pods;

@@ -34,12 +34,12 @@ public final class MirrorPods implements AutoCloseable {
   private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(30));
   /** Does not grow, so that mirrors appear soon after an outage. */
   private static final Duration OUTAGE_RETRY = Duration.ofSeconds(3);
-  private static final String MIRROR = "kubernetes.io/config.mirror";
+  private static final String MIRROR_ANNOTATION = "kubernetes.io/config.mirror";
 
   private final ApiClient client;
   private final Supplier<Optional<Node>> node;
   private final BiConsumer<ObjectKey, Report> reports;
-  private final WorkQueue<ObjectKey> due;
+  private final WorkQueue<ObjectKey> workQueue;
   private final Map<ObjectKey, Pod> pods = new ConcurrentHashMap<>();
   private final Map<ObjectKey, Report> newest = new ConcurrentHashMap<>();
   private final Map<ObjectKey, Pod> mirrors = new ConcurrentHashMap<>();
@@ -50,7 +50,7 @@ public final class MirrorPods implements AutoCloseable {
     this.client = client;
     this.node = node;
     this.reports = reports;
-    this.due = new WorkQueue<>(clock, BACKOFF);
+    this.workQueue = new WorkQueue<>(clock, BACKOFF);
   }
 
   /**
@@ -68,69 +68,69 @@ public final class MirrorPods implements AutoCloseable {
 
   /** Whether a pod of the API is only a copy. */
   public static boolean isMirror(Pod pod) {
-    return pod.metadata().annotations().containsKey(MIRROR);
+    return pod.metadata().annotations().containsKey(MIRROR_ANNOTATION);
   }
 
-  void begin(Pod pod) {
+  void podAdded(Pod pod) {
     var key = ObjectKey.of(pod);
     pods.put(key, pod);
-    due.add(key);
+    workQueue.add(key);
   }
 
-  void end(ObjectKey key) {
+  void podRemoved(ObjectKey key) {
     pods.remove(key);
     newest.remove(key);
-    due.add(key);
+    workQueue.add(key);
   }
 
-  void reported(ObjectKey key, Report report) {
+  void statusChanged(ObjectKey key, Report report) {
     newest.put(key, report);
-    due.add(key);
+    workQueue.add(key);
   }
 
   /** Called by an informer. */
-  public void changed(Optional<Pod> before, Optional<Pod> after) {
+  public void mirrorChanged(Optional<Pod> before, Optional<Pod> after) {
     before.or(() -> after).map(ObjectKey::of).ifPresent(key -> {
       after.ifPresentOrElse(mirror -> mirrors.put(key, mirror), () -> mirrors.remove(key));
       // Ignores the changes that the mirror's own status updates cause.
-      boolean news = before.isEmpty() || after.filter(now -> !now.isDeleting()).isEmpty();
-      if (news || after.filter(Report::isOverruled).isPresent()) {
-        due.add(key);
+      boolean addedOrDeleted = before.isEmpty() || after.filter(now -> !now.isDeleting()).isEmpty();
+      if (addedOrDeleted || after.filter(Report::isMarkedUnready).isPresent()) {
+        workQueue.add(key);
       }
     });
   }
 
   private Next work() throws InterruptedException {
-    var key = due.take();
-    key.ifPresent(this::look);
+    var key = workQueue.take();
+    key.ifPresent(this::process);
     return key.isPresent() ? Next.now() : Next.done();
   }
 
-  private void look(ObjectKey key) {
+  private void process(ObjectKey key) {
     try {
-      if (settle(key)) {
-        due.forget(key);
+      if (reconcile(key)) {
+        workQueue.forget(key);
       } else {
-        due.addAfterFailure(key);
+        workQueue.addAfterFailure(key);
       }
-    } catch (Unreachable away) {
-      due.addAfter(key, OUTAGE_RETRY);
+    } catch (Unreachable unreachable) {
+      workQueue.addAfter(key, OUTAGE_RETRY);
     } catch (Refusal failed) {
       LOG.atInfo().addKeyValue("pod", key).log("Failed to update the mirror pod; will retry: {}", failed.getMessage());
-      due.addAfterFailure(key);
+      workQueue.addAfterFailure(key);
     } catch (RuntimeException broken) {
       LOG.atError().addKeyValue("pod", key).setCause(broken).log("Failed to update the mirror pod; will retry");
-      due.addAfterFailure(key);
+      workQueue.addAfterFailure(key);
     } finally {
-      due.done(key);
+      workQueue.done(key);
     }
   }
 
   /** Returns whether there is nothing left to do. */
-  private boolean settle(ObjectKey key) {
+  private boolean reconcile(ObjectKey key) {
     var pod = Optional.ofNullable(pods.get(key));
     var mirror = Optional.ofNullable(mirrors.get(key));
-    if (mirror.isPresent() && pod.filter(one -> isOf(mirror.get(), one)).isEmpty()) {
+    if (mirror.isPresent() && pod.filter(one -> isMirrorOf(mirror.get(), one)).isEmpty()) {
       remove(key, mirror.get());
       return pod.isEmpty(); // The informer may report the deletion before or after this.
     }
@@ -144,12 +144,12 @@ public final class MirrorPods implements AutoCloseable {
     return true;
   }
 
-  private static boolean isOf(Pod mirror, Pod pod) {
-    return !mirror.isDeleting() && mirror.annotation(MIRROR).equals(pod.uid());
+  private static boolean isMirrorOf(Pod mirror, Pod pod) {
+    return !mirror.isDeleting() && mirror.annotation(MIRROR_ANNOTATION).equals(pod.uid());
   }
 
   private void remove(ObjectKey key, Pod mirror) {
-    client.deleteIfThere(Pod.TYPE, key, Deletion.usual().graceSeconds(0).ifUid(mirror.uid()));
+    client.deleteIfExists(Pod.TYPE, key, Deletion.defaults().graceSeconds(0).ifUid(mirror.uid()));
     mirrors.remove(key, mirror);
   }
 
@@ -167,7 +167,7 @@ public final class MirrorPods implements AutoCloseable {
   static Pod mirror(Pod pod, Node node) {
     var mirror = pod.copy();
     var metadata = mirror.editMetadata().removeUid();
-    metadata.editAnnotations().put(MIRROR, pod.uid());
+    metadata.editAnnotations().put(MIRROR_ANNOTATION, pod.uid());
     metadata.setOwnerReferences(List.of(OwnerReference.empty().setApiVersion("v1").setKind("Node")
         .setName(node.name()).setUid(node.uid()).setController(true)));
     return mirror;
@@ -182,7 +182,7 @@ public final class MirrorPods implements AutoCloseable {
 
   @Override
   public void close() {
-    due.close();
+    workQueue.close();
     worker.cancel();
   }
 }

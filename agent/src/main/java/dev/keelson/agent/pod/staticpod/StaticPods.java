@@ -26,13 +26,13 @@ import org.slf4j.LoggerFactory;
 public final class StaticPods implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StaticPods.class);
   /** A check costs only a few system calls. */
-  private static final Duration LOOK_PERIOD = Duration.ofSeconds(1);
+  private static final Duration SCAN_PERIOD = Duration.ofSeconds(1);
 
   private final Optional<ManifestDirectory> manifests;
   private final MirrorPods mirrors;
   private final InstantSource clock;
   private final Map<ObjectKey, Pod> running = new HashMap<>();
-  private final Set<ObjectKey> ending = ConcurrentHashMap.newKeySet();
+  private final Set<ObjectKey> terminating = ConcurrentHashMap.newKeySet();
 
   /** The uids of running static pods, for recognising reports about them. */
   private final Set<String> uids = ConcurrentHashMap.newKeySet();
@@ -40,8 +40,8 @@ public final class StaticPods implements AutoCloseable {
   /** Set once, before the worker starts. */
   private Runner runner = (_, _) -> { };
 
-  private final Worker worker = Workers.SYSTEM.named("static-pods").dieOnFailure().firstAfter(LOOK_PERIOD)
-      .build(this::follow);
+  private final Worker worker = Workers.SYSTEM.named("static-pods").dieOnFailure().firstAfter(SCAN_PERIOD)
+      .build(this::poll);
 
   /** Runs pods. Receives static pods in the same way as pods from an informer. */
   @FunctionalInterface
@@ -50,51 +50,51 @@ public final class StaticPods implements AutoCloseable {
   }
 
   /** Runs nothing until {@link #start}, because creating the {@link Runner} needs {@link #reports}. */
-  public StaticPods(Optional<Path> place, String nodeName, MirrorPods mirrors, InstantSource clock) {
-    this.manifests = place.map(path -> new ManifestDirectory(path, nodeName));
+  public StaticPods(Optional<Path> manifestPath, String nodeName, MirrorPods mirrors, InstantSource clock) {
+    this.manifests = manifestPath.map(path -> new ManifestDirectory(path, nodeName));
     this.mirrors = mirrors;
     this.clock = clock;
   }
 
   /** Removes the static pod annotation from a pod of the API, since static pods are always admitted, never evicted. */
-  public static void removeMirrorMark(Pod pod) {
-    pod.metadata().annotations().remove(Manifest.SOURCE);
+  public static void removeSourceAnnotation(Pod pod) {
+    pod.metadata().annotations().remove(Manifest.SOURCE_ANNOTATION);
   }
 
   /** Passes the existing static pods to the runner before it returns, and polls the files from then on. */
   public void start(Runner runner) {
     this.runner = runner;
     manifests.ifPresent(files -> {
-      look(files);
+      syncManifests(files);
       worker.start();
     });
   }
 
-  private Next follow() {
-    look(manifests.orElseThrow());
-    return Next.after(LOOK_PERIOD);
+  private Next poll() {
+    syncManifests(manifests.orElseThrow());
+    return Next.after(SCAN_PERIOD);
   }
 
-  private void look(ManifestDirectory files) {
+  private void syncManifests(ManifestDirectory files) {
     try {
-      settle(files.look());
+      reconcile(files.scan());
     } catch (RuntimeException failed) {
       LOG.error("Failed to read the manifests of static pods", failed);
     }
   }
 
   /** Starts and stops pods so that {@code wanted} runs. A replacement waits until its old pod is gone. */
-  void settle(SortedMap<ObjectKey, Pod> wanted) {
+  void reconcile(SortedMap<ObjectKey, Pod> wanted) {
     Map.copyOf(running).forEach((key, pod) -> {
       boolean stays = wanted.containsKey(key) && wanted.get(key).uid().equals(pod.uid());
-      if (!stays && ending.add(key)) {
+      if (!stays && terminating.add(key)) {
         runner.podChanged(Optional.of(pod), Optional.of(deleted(pod)));
       }
     });
     wanted.forEach((key, pod) -> {
       if (running.putIfAbsent(key, pod) == null) {
         uids.add(pod.uid());
-        mirrors.begin(pod);
+        mirrors.podAdded(pod);
         runner.podChanged(Optional.empty(), Optional.of(pod));
       }
     });
@@ -109,10 +109,10 @@ public final class StaticPods implements AutoCloseable {
   private void forget(ObjectKey key) {
     var pod = running.remove(key);
     if (pod != null) {
-      ending.remove(key);
+      terminating.remove(key);
       uids.remove(pod.uid());
       runner.podChanged(Optional.of(pod), Optional.empty());
-      mirrors.end(key);
+      mirrors.podRemoved(key);
       worker.wake(); // A new version of the pod may be waiting.
     }
   }
@@ -124,7 +124,7 @@ public final class StaticPods implements AutoCloseable {
         others.accept(key, report);
         return;
       }
-      mirrors.reported(key, report);
+      mirrors.statusChanged(key, report);
       if (report.remove()) {
         worker.post(() -> forget(key));
       }

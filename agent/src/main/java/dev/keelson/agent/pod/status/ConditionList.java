@@ -14,8 +14,8 @@ import java.util.List;
  */
 record ConditionList(List<PodCondition> conditions, PodStatus before, Instant now) {
   /** @param generation the pod's generation; 0 if the API server does not set one */
-  void add(String type, boolean holds, String reason, String message, long generation) {
-    var status = holds ? "True" : "False";
+  void add(String type, boolean satisfied, String reason, String message, long generation) {
+    var status = satisfied ? "True" : "False";
     var old = before.condition(type).orElse(PodCondition.ABSENT);
     var since = old.status().equals(status) ? old.lastTransitionTimeText() : "";
     var condition = PodCondition.empty().setType(type).setStatus(status);

@@ -37,7 +37,7 @@ final class ContainerStatuses {
         .setImage(run.instance().map(Instance::image).orElse(run.spec().image()))
         .setImageID(run.instance().map(Instance::imageId).orElse(""));
     run.instance().map(Instance::id).filter(id -> !id.isEmpty()).ifPresent(status::setContainerID);
-    if (!run.is(ContainerRole.EPHEMERAL)) {
+    if (!run.hasRole(ContainerRole.EPHEMERAL)) {
       status.setStarted(run.isStarted());
     }
     run.instance().flatMap(Instance::user).ifPresent(user -> user.addTo(status));
@@ -60,7 +60,7 @@ final class ContainerStatuses {
       case Running live -> running(live);
       case Terminating terminating -> running(terminating.was());
       case Terminated _ -> run.last().map(ContainerStatuses::terminated).orElseGet(ContainerState::empty);
-      case RestartBackOff _ -> isPaused(run) ? paused(run, pod) : ended(run, pod);
+      case RestartBackOff _ -> isInCrashLoop(run) ? crashLoopBackOff(run, pod) : ended(run, pod);
       case Idle _ when pod.stage() instanceof Suspended ->
           waiting("NodeShutdown", "The container starts when its node has booted.");
       case Idle _ when run.last().isPresent() && pod.spec().mayRestartAll() ->
@@ -77,21 +77,21 @@ final class ContainerStatuses {
   /** Shows the last termination until the container runs again. */
   private static ContainerState ended(ContainerRun run, PodRun pod) {
     return run.last().map(ContainerStatuses::terminated).orElseGet(() -> waiting(
-        pod.inits().findAny().isPresent() ? "PodInitializing" : "ContainerCreating", ""));
+        pod.initContainers().findAny().isPresent() ? "PodInitializing" : "ContainerCreating", ""));
   }
 
   /** Whether the API or the next agent could take the container for finished if its state showed its last exit. */
   private static boolean wouldBeFinal(ContainerRun run, PodRun pod) {
     return run.last().filter(end -> pod.spec().mayRestartAll()
-        || (run.is(ContainerRole.MAIN) && !run.spec().startsAgain(end.exitCode(), pod.spec().restartPolicy())))
+        || (run.hasRole(ContainerRole.MAIN) && !run.spec().shouldRestart(end.exitCode(), pod.spec().restartPolicy())))
         .isPresent();
   }
 
-  private static boolean isPaused(ContainerRun run) {
+  private static boolean isInCrashLoop(ContainerRun run) {
     return !run.crashes().delay().isZero();
   }
 
-  private static ContainerState paused(ContainerRun run, PodRun pod) {
+  private static ContainerState crashLoopBackOff(ContainerRun run, PodRun pod) {
     var spec = pod.spec();
     return waiting("CrashLoopBackOff", "back-off %s restarting failed container=%s pod=%s_%s(%s)".formatted(
         GoDuration.format(run.crashes().delay()), run.name(), spec.name(), spec.namespace(), spec.uid()));
@@ -99,14 +99,14 @@ final class ContainerStatuses {
 
   /** Returns the newest termination that {@code state} does not show. */
   private static ContainerState lastState(ContainerRun run, PodRun pod) {
-    boolean further = switch (run.state()) {
+    boolean stateOmitsLast = switch (run.state()) {
       case Running _, Terminating _, ImagePullFailed _, ImagePullBackOff _, CreateFailed _ -> true;
-      case RestartBackOff _ -> isPaused(run);
+      case RestartBackOff _ -> isInCrashLoop(run);
       case Idle _ -> pod.stage() instanceof Suspended || wouldBeFinal(run, pod);
       case PullingImage _, Creating _ -> wouldBeFinal(run, pod);
       case Terminated _ -> false;
     };
-    return (further ? run.last() : run.beforeLast())
+    return (stateOmitsLast ? run.last() : run.beforeLast())
         .map(ContainerStatuses::terminated).orElseGet(ContainerState::empty);
   }
 
@@ -119,24 +119,25 @@ final class ContainerStatuses {
         .setWaiting(ContainerStateWaiting.empty().setReason(reason).setMessage(message).omitEmpty());
   }
 
-  private static ContainerState terminated(Termination how) {
-    var terminated = ContainerStateTerminated.empty().setExitCode(how.exitCode()).setReason(how.reason())
-        .setMessage(how.message()).setStartedAt(how.startedAt()).setFinishedAt(how.finishedAt())
-        .setContainerID(how.id()).omitEmpty();
-    if (how.startedAt().equals(Instant.EPOCH)) {
+  private static ContainerState terminated(Termination termination) {
+    var terminated = ContainerStateTerminated.empty().setExitCode(termination.exitCode())
+        .setReason(termination.reason())
+        .setMessage(termination.message()).setStartedAt(termination.startedAt()).setFinishedAt(termination.finishedAt())
+        .setContainerID(termination.id()).omitEmpty();
+    if (termination.startedAt().equals(Instant.EPOCH)) {
       terminated.setNull(ContainerStateTerminated.STARTED_AT_FIELD);
     }
-    if (how.finishedAt().equals(Instant.EPOCH)) {
+    if (termination.finishedAt().equals(Instant.EPOCH)) {
       terminated.setNull(ContainerStateTerminated.FINISHED_AT_FIELD);
     }
     return ContainerState.empty().setTerminated(terminated);
   }
 
   /** Since 1.31, kubelet reports for each read-only mount whether it is recursive. */
-  private static VolumeMountStatus mount(VolumeMount asked, boolean recursiveIfPossible) {
-    var mount = VolumeMountStatus.empty().setName(asked.name()).setMountPath(asked.mountPath());
-    if (asked.readOnly()) {
-      var mode = asked.recursiveReadOnly().orElse("");
+  private static VolumeMountStatus mount(VolumeMount requested, boolean recursiveIfPossible) {
+    var mount = VolumeMountStatus.empty().setName(requested.name()).setMountPath(requested.mountPath());
+    if (requested.readOnly()) {
+      var mode = requested.recursiveReadOnly().orElse("");
       boolean recursive = mode.equals("Enabled") || (mode.equals("IfPossible") && recursiveIfPossible);
       mount.setReadOnly(true).setRecursiveReadOnly(recursive ? "Enabled" : "Disabled");
     }

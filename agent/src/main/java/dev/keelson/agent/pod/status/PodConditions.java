@@ -37,12 +37,12 @@ final class PodConditions {
 
   List<PodCondition> all() {
     add("PodReadyToStartContainers", run.isSandboxed(), "", "");
-    initialized();
-    ready();
-    containersReady("ContainersReady");
+    addInitialized();
+    addReady();
+    addContainersReady("ContainersReady");
     add("PodScheduled", true, "", "");
     if (run.spec().mayRestartAll()) {
-      restartingAll();
+      addRestartingAll();
     }
     if (run.cause().orElse(null) instanceof FailedByNode(var reason, var message)
         && (reason.equals("Evicted") || reason.equals("Terminated"))) {
@@ -55,7 +55,7 @@ final class PodConditions {
     return list.conditions();
   }
 
-  private void restartingAll() {
+  private void addRestartingAll() {
     if (run.stage() instanceof Restarting) {
       add(RestartAll.CONDITION, true, "RestartAllContainersStarted", "container exited with restart policy rule");
     } else {
@@ -67,20 +67,20 @@ final class PodConditions {
     return run.phase() == PodPhase.SUCCEEDED ? "PodCompleted" : "PodFailed";
   }
 
-  private void initialized() {
+  private void addInitialized() {
     if (run.phase() == PodPhase.SUCCEEDED) {
       add("Initialized", true, "PodCompleted", "");
       return;
     }
-    boolean before = run.mains().anyMatch(ContainerRun::hasRun);
-    var open = names(run.inits().filter(_ -> !before),
-        each -> each.is(ContainerRole.SIDECAR) ? !each.isStarted() : !each.hasSucceeded());
-    boolean done = open.isEmpty();
+    boolean before = run.mainContainers().anyMatch(ContainerRun::hasRun);
+    var incomplete = names(run.initContainers().filter(_ -> !before),
+        each -> each.hasRole(ContainerRole.SIDECAR) ? !each.isStarted() : !each.hasSucceeded());
+    boolean done = incomplete.isEmpty();
     add("Initialized", done, done ? "" : "ContainersNotInitialized",
-        done ? "" : "containers with incomplete status: [" + open + "]");
+        done ? "" : "containers with incomplete status: [" + incomplete + "]");
   }
 
-  private void ready() {
+  private void addReady() {
     if (run.stage() instanceof Suspended) { // At once, so that Services drop the pod during its preStop hook.
       add("Ready", false, "NodeShutdown", "The node is shutting down.");
       return;
@@ -103,11 +103,11 @@ final class PodConditions {
     if (unready().isEmpty() && !missing.isEmpty() && !(run.stage() instanceof Ended)) {
       add("Ready", false, "ReadinessGatesNotReady", missing);
     } else {
-      containersReady("Ready");
+      addContainersReady("Ready");
     }
   }
 
-  private void containersReady(String type) {
+  private void addContainersReady(String type) {
     if (run.stage() instanceof Ended) {
       add(type, false, endReason(), "");
       return;
@@ -130,7 +130,7 @@ final class PodConditions {
     return containers.filter(which).map(ContainerRun::name).collect(Collectors.joining(" "));
   }
 
-  private void add(String type, boolean holds, String reason, String message) {
-    list.add(type, holds, reason, message, pod.metadata().generation());
+  private void add(String type, boolean satisfied, String reason, String message) {
+    list.add(type, satisfied, reason, message, pod.metadata().generation());
   }
 }

@@ -50,10 +50,10 @@ public final class PodStatuses {
       status.setNull(PodStatus.POD_IPS_FIELD);
     }
     status.setStartTime(run.startTime());
-    run.inits().forEach(each -> status.editInitContainerStatuses().add(ContainerStatuses.of(each, run)));
-    run.mains().sorted(comparing(ContainerRun::name))
+    run.initContainers().forEach(each -> status.editInitContainerStatuses().add(ContainerStatuses.of(each, run)));
+    run.mainContainers().sorted(comparing(ContainerRun::name))
         .forEach(each -> status.editContainerStatuses().add(ContainerStatuses.of(each, run)));
-    run.ephemerals().sorted(comparing(ContainerRun::name))
+    run.ephemeralContainers().sorted(comparing(ContainerRun::name))
         .forEach(each -> status.editEphemeralContainerStatuses().add(ContainerStatuses.of(each, run)));
     return status;
   }

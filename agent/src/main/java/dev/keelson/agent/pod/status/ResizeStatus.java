@@ -28,9 +28,9 @@ public final class ResizeStatus {
     if (run.wasRejected()) {
       return;
     }
-    status.initContainerStatuses().forEach(each -> container(each, resize, run));
-    status.containerStatuses().forEach(each -> container(each, resize, run));
-    pod(status, resize, pod);
+    status.initContainerStatuses().forEach(each -> addContainerSize(each, resize, run));
+    status.containerStatuses().forEach(each -> addContainerSize(each, resize, run));
+    addPodSize(status, resize, pod);
     if (!run.hasEnded()) {
       var conditions = new ConditionList(status.editConditions(), before, now);
       resize.pending().ifPresent(pending -> conditions.add(
@@ -41,7 +41,7 @@ public final class ResizeStatus {
   }
 
   /** Even empty {@code resources} are reported: they tell the API server that this node can resize. */
-  private static void container(ContainerStatus status, PodResize resize, PodRun run) {
+  private static void addContainerSize(ContainerStatus status, PodResize resize, PodRun run) {
     var name = status.name();
     var requests = resize.allocated().container(name).requests();
     if (!requests.isEmpty()) {
@@ -52,7 +52,7 @@ public final class ResizeStatus {
   }
 
   /** Omits the pod's overhead, which readers add themselves. */
-  private static void pod(PodStatus status, PodResize resize, Pod pod) {
+  private static void addPodSize(PodStatus status, PodResize resize, Pod pod) {
     var allocated = PodAmounts.bareRequests(pod.spec());
     if (!allocated.isEmpty()) {
       status.setAllocatedResources(allocated.byName());
@@ -61,9 +61,11 @@ public final class ResizeStatus {
     var spec = (same ? pod : resize.actuated().applyTo(pod)).spec();
     var limited = PodSize.RESIZABLE.stream().filter(each -> PodAmounts.cgroupLimit(spec, each).isPresent()).toList();
     var limits =
-        PodAmounts.limitsOf(spec).over(limited.isEmpty() ? Amounts.NONE : PodAmounts.bareLimits(spec).only(limited));
+        PodAmounts.limitsOf(spec).withDefaults(limited.isEmpty() ? Amounts.NONE : PodAmounts.bareLimits(spec)
+            .only(limited));
     var requests =
-        PodAmounts.requestsOf(spec).over((same ? allocated : PodAmounts.bareRequests(spec)).only(PodSize.RESIZABLE));
+        PodAmounts.requestsOf(spec)
+        .withDefaults((same ? allocated : PodAmounts.bareRequests(spec)).only(PodSize.RESIZABLE));
     if (!limits.isEmpty() || !requests.isEmpty()) {
       status.editResources().setLimits(limits.byName()).setRequests(requests.byName()).omitEmpty();
     }

@@ -4,8 +4,8 @@
  * <p>Start at {@link dev.keelson.agent.pod.status.PodStatuses}. The code keeps no state, and runs on the worker "pod
  * lifecycle".
  *
- * <p>Must not know: the API's client, and what happens to a pod next, which {@link dev.keelson.agent.pod.PodMachine}
- * decides.
+ * <p>Must not know: the API's client, and what happens to a pod next, which
+ * {@link dev.keelson.agent.pod.PodStateMachine} decides.
  */
 @NullMarked
 package dev.keelson.agent.pod.status;

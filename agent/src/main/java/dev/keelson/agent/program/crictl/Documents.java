@@ -20,12 +20,12 @@ final class Documents {
 
   private Documents() {}
 
-  static void json(PrintStream out, JsonNode document) {
+  static void printJson(PrintStream out, JsonNode document) {
     out.writeBytes(JsonText.pretty(document));
     out.println();
   }
 
-  static void yaml(PrintStream out, JsonNode document) throws IOException {
+  static void printYaml(PrintStream out, JsonNode document) throws IOException {
     var factory = YAMLFactory.builder().stringQuotingChecker(new Quoting())
         .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER).disable(YAMLGenerator.Feature.SPLIT_LINES)
         .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES).build();
@@ -34,7 +34,7 @@ final class Documents {
   }
 
   /** Supports the part of Go's templates that selects strings, numbers and booleans: <code>{{.info.pid}}</code>. */
-  static void template(PrintStream out, JsonNode document, String template) {
+  static void printTemplate(PrintStream out, JsonNode document, String template) {
     if (FIELD.matcher(template).replaceAll("").contains("{{")) {
       throw new UserError("--template supports only fields, such as {{.info.pid}}: for more, use --output=json and jq");
     }

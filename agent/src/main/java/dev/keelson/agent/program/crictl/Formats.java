@@ -20,7 +20,7 @@ final class Formats {
   private Formats() {}
 
   /** The first row has the headings. */
-  static void table(PrintStream out, List<List<String>> rows) {
+  static void printTable(PrintStream out, List<List<String>> rows) {
     var widths = new int[rows.getFirst().size() - 1];
     for (var row : rows) {
       for (int i = 0; i < widths.length; i++) {
@@ -37,7 +37,7 @@ final class Formats {
   }
 
   /** Prints nothing for an empty map. */
-  static void pairs(PrintStream out, String title, Map<String, String> pairs) {
+  static void printPairs(PrintStream out, String title, Map<String, String> pairs) {
     if (!pairs.isEmpty()) {
       out.println(title + ":");
       new TreeMap<>(pairs).forEach((key, value) -> out.println("\t" + key + " -> " + value));

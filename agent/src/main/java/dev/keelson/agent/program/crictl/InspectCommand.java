@@ -54,9 +54,9 @@ public abstract class InspectCommand extends RuntimeCommand {
     }
     var document = all.size() == 1 ? all.get(0) : all;
     switch (output) {
-      case "json" -> Documents.json(terminal.out(), document);
-      case "yaml" -> Documents.yaml(terminal.out(), document);
-      default -> all.forEach(each -> Documents.template(terminal.out(), each, template));
+      case "json" -> Documents.printJson(terminal.out(), document);
+      case "yaml" -> Documents.printYaml(terminal.out(), document);
+      default -> all.forEach(each -> Documents.printTemplate(terminal.out(), each, template));
     }
   }
 
@@ -78,7 +78,7 @@ public abstract class InspectCommand extends RuntimeCommand {
 
   /** {@code crictl inspect}. */
   @Command(name = "inspect", description = "Shows the status and configuration of containers.")
-  public static final class OfContainers extends InspectCommand {
+  public static final class InspectContainers extends InspectCommand {
     @Override
     Inspection inspect(Cri cri, String id, boolean verbose) throws CriFailure {
       var response = cri.containers().inspect(id, verbose);
@@ -91,7 +91,7 @@ public abstract class InspectCommand extends RuntimeCommand {
 
   /** {@code crictl inspectp}. */
   @Command(name = "inspectp", description = "Shows the status and configuration of pod sandboxes.")
-  public static final class OfPods extends InspectCommand {
+  public static final class InspectPods extends InspectCommand {
     @Override
     Inspection inspect(Cri cri, String id, boolean verbose) throws CriFailure {
       var response = cri.sandboxes().inspect(id, verbose);
@@ -102,7 +102,7 @@ public abstract class InspectCommand extends RuntimeCommand {
 
   /** {@code crictl inspecti}. */
   @Command(name = "inspecti", description = "Shows the status and configuration of images, by ID or name.")
-  public static final class OfImages extends InspectCommand {
+  public static final class InspectImages extends InspectCommand {
     @Override
     Inspection inspect(Cri cri, String id, boolean verbose) throws CriFailure {
       var response = cri.images().inspect(id, verbose);

@@ -47,23 +47,23 @@ final class ListFlags {
 
   <T> void print(PrintStream out, List<T> items, Kind<T> kind, Table table) throws CriFailure, IOException {
     if (output != Output.table) {
-      document(out, items, kind);
+      printDocument(out, items, kind);
     } else if (quiet) {
       items.stream().map(kind.id()).forEach(out::println);
     } else if (verbose) {
       items.forEach(kind.describe());
     } else {
-      Formats.table(out, table.rows());
+      Formats.printTable(out, table.rows());
     }
   }
 
-  private <T> void document(PrintStream out, List<T> items, Kind<T> kind) throws IOException {
+  private <T> void printDocument(PrintStream out, List<T> items, Kind<T> kind) throws IOException {
     var document = JsonNodeFactory.instance.objectNode();
     document.putArray(kind.field()).addAll(items.stream().map(kind.json()).toList());
     if (output == Output.json) {
-      Documents.json(out, document);
+      Documents.printJson(out, document);
     } else {
-      Documents.yaml(out, document);
+      Documents.printYaml(out, document);
     }
   }
 }

@@ -62,7 +62,8 @@ public final class LogsCommand extends RuntimeCommand {
   }
 
   private Optional<Instant> since(Instant now) {
-    return since.isEmpty() ? Optional.empty() : GoDuration.find(since).map(now::minus).or(() -> Optional.of(time()));
+    return since.isEmpty() ? Optional.empty() : GoDuration.tryParse(since).map(now::minus)
+        .or(() -> Optional.of(time()));
   }
 
   private Instant time() {
@@ -103,8 +104,8 @@ public final class LogsCommand extends RuntimeCommand {
   /** Prints the container's standard output and standard error to those of this program. */
   private record Printer(Terminal terminal) implements LogReader.Listener {
     @Override
-    public void take(byte[] piece) {
-      terminal.out().writeBytes(piece);
+    public void take(byte[] chunk) {
+      terminal.out().writeBytes(chunk);
       terminal.out().flush();
     }
 
@@ -114,14 +115,14 @@ public final class LogsCommand extends RuntimeCommand {
     }
 
     @Override
-    public void takeError(byte[] piece) {
-      terminal.err().writeBytes(piece);
+    public void writeError(byte[] chunk) {
+      terminal.err().writeBytes(chunk);
       terminal.err().flush();
     }
 
     /** Java ignores SIGPIPE, so {@code logs -f | head} ends here. */
     @Override
-    public boolean stays(Duration pause) throws InterruptedException {
+    public boolean staysConnected(Duration pause) throws InterruptedException {
       Thread.sleep(pause);
       return !terminal.out().checkError() && !terminal.err().checkError();
     }

@@ -65,8 +65,8 @@ public final class PodsCommand extends RuntimeCommand {
     }
     out.println("Status: " + state(pod));
     out.println("Created: " + GoTime.rfc3339(pod.getCreatedAt()).replace('T', ' ').replace("Z", " +0000 UTC"));
-    Formats.pairs(out, "Labels", pod.getLabelsMap());
-    Formats.pairs(out, "Annotations", pod.getAnnotationsMap());
+    Formats.printPairs(out, "Labels", pod.getLabelsMap());
+    Formats.printPairs(out, "Annotations", pod.getAnnotationsMap());
     out.println("Runtime: " + runtime(pod));
     out.println();
   }

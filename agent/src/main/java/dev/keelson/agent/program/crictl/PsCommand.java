@@ -106,8 +106,8 @@ public final class PsCommand extends RuntimeCommand {
     out.println("State: " + state(container));
     out.println("Image: " + container.getImage().getImage());
     out.println("Created: " + Formats.ago(container.getCreatedAt(), terminal.clock().instant()));
-    Formats.pairs(out, "Labels", container.getLabelsMap());
-    Formats.pairs(out, "Annotations", container.getAnnotationsMap());
+    Formats.printPairs(out, "Labels", container.getLabelsMap());
+    Formats.printPairs(out, "Annotations", container.getAnnotationsMap());
     out.println();
   }
 

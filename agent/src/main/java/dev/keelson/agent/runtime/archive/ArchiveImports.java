@@ -85,7 +85,7 @@ final class ArchiveImports {
     var replaced = new HashSet<String>();
     for (var file : groups.stream().flatMap(group -> files(group).stream()).toList()) {
       try {
-        current.set(file.toString(), result(file, stamp(file), replaced));
+        current.set(file.toString(), importIfNeeded(file, stamp(file), replaced));
       } catch (IOException removed) {
         LOG.debug("Skipping {}: {}", file, removed.toString());
       }
@@ -100,7 +100,7 @@ final class ArchiveImports {
   }
 
   /** @param replaced the tags that earlier archives have set in this scan; those of this one are added */
-  private JsonNode result(Path file, String stamp, Set<String> replaced) throws InterruptedException {
+  private JsonNode importIfNeeded(Path file, String stamp, Set<String> replaced) throws InterruptedException {
     var known = results.path(file.toString());
     // A failed import is repeated at each start: the cause may have been a full disk or a missing program.
     if (known.path("stamp").asText().equals(stamp) && (known.has("error") ? scanned
@@ -146,11 +146,11 @@ final class ArchiveImports {
         LOG.warn("Failed to list the image archives in {}: {}", directory, unreadable.toString());
       }
     }
-    return files.stream().map(file -> Map.entry(file, changed(file))).sorted(Map.Entry.comparingByValue())
+    return files.stream().map(file -> Map.entry(file, changeTime(file))).sorted(Map.Entry.comparingByValue())
         .map(Map.Entry::getKey).toList();
   }
 
-  private static FileTime changed(Path file) {
+  private static FileTime changeTime(Path file) {
     try {
       return (FileTime) Files.getAttribute(file, "unix:ctime");
     } catch (IOException removed) {

@@ -27,7 +27,7 @@ public final class CtrImageStore implements ImageStore {
   /** The name that ctr gives to an image whose archive gives a tag only. */
   private static final Pattern TAG_ONLY = Pattern.compile("import-\\d{4}-\\d\\d-\\d\\d(:.+)");
 
-  private static final Duration IMPORT_MAX = Duration.ofHours(1);
+  private static final Duration IMPORT_TIMEOUT = Duration.ofHours(1);
   /** containerd's CRI service learns of an imported image by an event, shortly afterwards. */
   private static final Wait LOOKUP = Wait.atMost(Duration.ofSeconds(30)).every(Duration.ofMillis(20));
 
@@ -59,8 +59,8 @@ public final class CtrImageStore implements ImageStore {
     for (var name : UNPACKED.matcher(runImport(archive)).results().map(found -> found.group(1)).distinct().toList()) {
       var full = fullName(name, archive);
       if (!full.equals(name)) {
-        Tools.HERE.run(ctr("images", "tag", "--force", name, full));
-        Tools.HERE.run(ctr("images", "remove", name));
+        Tools.HOST.run(ctr("images", "tag", "--force", name, full));
+        Tools.HOST.run(ctr("images", "remove", name));
       }
       awaitVisible(full);
       names.add(full);
@@ -81,7 +81,7 @@ public final class CtrImageStore implements ImageStore {
 
   private String runImport(Path archive) throws IOException, InterruptedException {
     // containerd 2 prints the names only with --local, which 1.6 does not have.
-    var command = Tools.HERE.run("ctr", "images", "import", "--help").contains("--local")
+    var command = Tools.HOST.run("ctr", "images", "import", "--help").contains("--local")
         ? ctr("images", "import", "--local", "-") : ctr("images", "import", "-");
     var stages = new ArrayList<ProcessBuilder>();
     var decompressor = decompressor(archive);
@@ -94,7 +94,7 @@ public final class CtrImageStore implements ImageStore {
     } catch (IOException missing) {
       throw new IOException(missing.getMessage() + "; install " + decompressor.orElse("containerd"), missing);
     }
-    var ended = new CompletableFuture<Boolean>().completeOnTimeout(true, IMPORT_MAX.toSeconds(), TimeUnit.SECONDS);
+    var ended = new CompletableFuture<Boolean>().completeOnTimeout(true, IMPORT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     var _ = ended.thenRun(() -> processes.forEach(Process::destroyForcibly));
     try {
       var output = new String(processes.getLast().getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -32,7 +32,7 @@ public final class ImageArchives implements AutoCloseable {
 
   private final Path directory;
   private final ArchiveImports imports;
-  private final CountDownLatch imported = new CountDownLatch(1);
+  private final CountDownLatch firstScanDone = new CountDownLatch(1);
   private final Worker worker = Workers.SYSTEM.named("image archives").dieOnFailure()
       .cleanUp(this::closeWatch).build(this::run);
   private Optional<WatchService> watch = Optional.empty();
@@ -61,7 +61,7 @@ public final class ImageArchives implements AutoCloseable {
 
   /** Waits until each archive that was there at the start is imported or has failed. */
   public void awaitImported() throws InterruptedException {
-    imported.await();
+    firstScanDone.await();
   }
 
   /** Returns the names of the archives' images. Garbage collection keeps them, as they may not be in any registry. */
@@ -83,7 +83,7 @@ public final class ImageArchives implements AutoCloseable {
     } catch (IOException failed) {
       LOG.warn("Failed to watch {}; new archives are imported at the next start: {}", directory, failed.toString());
       imports.scan();
-      imported.countDown();
+      firstScanDone.countDown();
       return Next.done();
     }
   }
@@ -95,7 +95,7 @@ public final class ImageArchives implements AutoCloseable {
     }
     directory.register(watcher, ENTRY_CREATE, ENTRY_MODIFY, ENTRY_DELETE);
     imports.scan();
-    imported.countDown();
+    firstScanDone.countDown();
     for (var key = watcher.take(); key != null; key = watcher.poll(QUIET_MILLIS, TimeUnit.MILLISECONDS)) {
       key.pollEvents();
       key.reset();

@@ -90,7 +90,7 @@ public final class SharedArchives implements CatalogFollower.Pass {
   }
 
   private void deleteAllBut(List<SharedImage> images) throws IOException, InterruptedException {
-    var kept = images.stream().map(this::archive).flatMap(each -> Stream.of(each.target(), each.draft())).toList();
+    var kept = images.stream().map(this::archive).flatMap(each -> Stream.of(each.target(), each.partFile())).toList();
     List<Path> others;
     try (var files = Files.list(Files.createDirectories(directory))) {
       others = files.filter(file -> !kept.contains(file) && Files.isRegularFile(file)).toList();

@@ -15,16 +15,16 @@ import java.util.stream.Stream;
 
 /** Applies the edits of CDI devices to a container, as far as CRI can express them, and refuses the others. */
 public final class CdiEdits {
-  private static final Set<String> EDITS = Set.of("env", "deviceNodes", "mounts", "additionalGids");
+  private static final Set<String> SUPPORTED_EDITS = Set.of("env", "deviceNodes", "mounts", "additionalGids");
   /** The runtime takes the type and the numbers from the node's device file. */
-  private static final Set<String> OF_DEVICE_NODES =
+  private static final Set<String> DEVICE_NODE_FIELDS =
       Set.of("path", "hostPath", "permissions", "type", "major", "minor");
   private static final Set<String> MOUNT_OPTIONS = Set.of("bind", "rbind", "ro", "rw", "private", "rprivate");
 
   private CdiEdits() {}
 
   public static void apply(JsonNode edits, ContainerConfig.Builder config) throws DeviceFailure {
-    require("", fields(edits), EDITS);
+    require("", fields(edits), SUPPORTED_EDITS);
     for (var variable : edits.path("env")) {
       var parts = variable.asText().split("=", 2);
       if (parts.length < 2 || parts[0].isEmpty()) {
@@ -35,7 +35,7 @@ public final class CdiEdits {
           .addEnvs(KeyValue.newBuilder().setKey(parts[0]).setValue(ByteString.copyFromUtf8(parts[1])));
     }
     for (var node : edits.path("deviceNodes")) {
-      require("the device setting ", fields(node), OF_DEVICE_NODES);
+      require("the device setting ", fields(node), DEVICE_NODE_FIELDS);
       var path = node.path("path").asText();
       config.addDevices(Device.newBuilder().setContainerPath(path).setHostPath(node.path("hostPath").asText(path))
           .setPermissions(node.path("permissions").asText("rwm")));

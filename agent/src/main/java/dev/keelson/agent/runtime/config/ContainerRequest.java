@@ -34,7 +34,7 @@ public record ContainerRequest(
     Pod pod, Container container, int attempt, String imageId, Map<String, String> environment,
     List<MountPoint> mounts) {
   /** Returns the log's path relative to the pod's log directory. */
-  public static String log(String container, int attempt) {
+  public static String logPath(String container, int attempt) {
     return container + "/" + attempt + ".log";
   }
 
@@ -53,7 +53,7 @@ public record ContainerRequest(
         .putLabels(Labels.POD_UID, pod.uid())
         .putAnnotations(Labels.IMAGE, container.image())
         .setStopSignal(stopSignal())
-        .setLogPath(log(name, attempt))
+        .setLogPath(logPath(name, attempt))
         .setStdin(container.stdin())
         .setStdinOnce(container.stdinOnce())
         .setTty(container.tty())

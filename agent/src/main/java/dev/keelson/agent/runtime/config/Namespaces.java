@@ -15,7 +15,7 @@ public final class Namespaces {
     return NamespaceOption.newBuilder()
         .setNetwork(spec.hostNetwork() ? NamespaceMode.NODE : NamespaceMode.POD)
         .setIpc(spec.hostIPC() ? NamespaceMode.NODE : NamespaceMode.POD)
-        .setPid(processes(spec))
+        .setPid(pidMode(spec))
         .build();
   }
 
@@ -29,21 +29,21 @@ public final class Namespaces {
       throws ConfigFailure {
     var namespaces = of(spec).toBuilder();
     target.ifPresent(id -> namespaces.setPid(NamespaceMode.TARGET).setTargetId(id));
-    var ofSandbox = sandbox.getLinux().getSecurityContext().getNamespaceOptions();
-    if (ofSandbox.hasUsernsOptions()) {
-      namespaces.setUsernsOptions(ofSandbox.getUsernsOptions());
-    } else if (hasOwnUsers(spec)) {
+    var sandboxOptions = sandbox.getLinux().getSecurityContext().getNamespaceOptions();
+    if (sandboxOptions.hasUsernsOptions()) {
+      namespaces.setUsernsOptions(sandboxOptions.getUsernsOptions());
+    } else if (hasUserNamespace(spec)) {
       throw new ConfigFailure("the pod has `spec.hostUsers: false`, but an earlier agent created its sandbox without a"
           + " user namespace; delete the pod and create it again");
     }
     return namespaces.build();
   }
 
-  public static boolean hasOwnUsers(PodSpec spec) {
+  public static boolean hasUserNamespace(PodSpec spec) {
     return !spec.hostUsers().orElse(true);
   }
 
-  private static NamespaceMode processes(PodSpec spec) {
+  private static NamespaceMode pidMode(PodSpec spec) {
     if (spec.hostPID()) {
       return NamespaceMode.NODE;
     }

@@ -58,14 +58,14 @@ public final class SandboxConfig {
    * Updates the privileged flag for the creation of a container. The runtime checks this configuration, not the running
    * sandbox, and a privileged ephemeral container may have been added since.
    */
-  public static PodSandboxConfig current(PodSandboxConfig made, Pod pod) {
-    var config = made.toBuilder();
+  public static PodSandboxConfig withCurrentPrivilege(PodSandboxConfig original, Pod pod) {
+    var config = original.toBuilder();
     config.getLinuxBuilder().getSecurityContextBuilder().setPrivileged(isPrivileged(pod.spec()));
     return config.build();
   }
 
   /** Adds a user namespace that maps the users and groups from 0 to a range of the node's. */
-  public static PodSandboxConfig withUsers(PodSandboxConfig sandbox, long firstHostId, int length) {
+  public static PodSandboxConfig withUserNamespace(PodSandboxConfig sandbox, long firstHostId, int length) {
     var range = IDMapping.newBuilder().setHostId((int) firstHostId).setLength(length).build(); // unsigned in CRI
     var config = sandbox.toBuilder();
     config.getLinuxBuilder().getSecurityContextBuilder().getNamespaceOptionsBuilder()

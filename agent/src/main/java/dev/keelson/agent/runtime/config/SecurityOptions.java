@@ -39,7 +39,7 @@ public final class SecurityOptions {
   private static final Path SECCOMP_PROFILES = Path.of("/var/lib/kubelet/seccomp");
 
   private final PodSecurityContext pod;
-  private final SecurityContext own;
+  private final SecurityContext containerContext;
   private final Optional<AppArmorRequest> appArmor;
 
   /** Names the pod and the container in error messages. */
@@ -47,7 +47,7 @@ public final class SecurityOptions {
 
   private SecurityOptions(Pod pod, Container container) {
     this.pod = pod.spec().securityContext();
-    this.own = container.securityContext();
+    this.containerContext = container.securityContext();
     this.appArmor = AppArmorRequest.of(pod, container);
     this.subject = "(pod: \"" + pod.name() + "_" + pod.namespace() + "("
         + pod.uid() + ")\", container: " + container.name() + ")";
@@ -68,30 +68,31 @@ public final class SecurityOptions {
 
   private LinuxContainerSecurityContext build(NamespaceOption namespaces, Image image, boolean seccompDefault)
       throws ConfigFailure {
-    boolean privileged = own.privileged().orElse(false);
+    boolean privileged = containerContext.privileged().orElse(false);
     var security = LinuxContainerSecurityContext.newBuilder()
         .setPrivileged(privileged)
         .setNamespaceOptions(namespaces)
-        .setReadonlyRootfs(own.readOnlyRootFilesystem().orElse(false))
-        .setNoNewPrivs(!own.allowPrivilegeEscalation().orElse(true))
+        .setReadonlyRootfs(containerContext.readOnlyRootFilesystem().orElse(false))
+        .setNoNewPrivs(!containerContext.allowPrivilegeEscalation().orElse(true))
         .setSeccomp(seccomp(privileged, seccompDefault));
     if (!privileged && appArmor.isPresent()) {
       security.setApparmor(appArmor(appArmor.get()));
     }
-    seLinux(own.hasSeLinuxOptions() ? own.seLinuxOptions() : pod.seLinuxOptions())
+    seLinux(containerContext.hasSeLinuxOptions() ? containerContext.seLinuxOptions() : pod.seLinuxOptions())
         .ifPresent(security::setSelinuxOptions);
-    if (own.procMount() != ProcMountType.UNMASKED && !privileged) {
+    if (containerContext.procMount() != ProcMountType.UNMASKED && !privileged) {
       security.addAllMaskedPaths(MASKED).addAllReadonlyPaths(READ_ONLY);
     }
     security.setCapabilities(Capability.newBuilder()
-        .addAllAddCapabilities(own.capabilities().add()).addAllDropCapabilities(own.capabilities().drop()));
-    account(security, image);
+        .addAllAddCapabilities(containerContext.capabilities().add())
+        .addAllDropCapabilities(containerContext.capabilities().drop()));
+    setUserAndGroups(security, image);
     return security.build();
   }
 
-  private void account(LinuxContainerSecurityContext.Builder security, Image image) throws ConfigFailure {
-    var user = own.hasRunAsUser() ? own.runAsUser() : pod.runAsUser();
-    if (own.runAsNonRoot().or(pod::runAsNonRoot).orElse(false)) {
+  private void setUserAndGroups(LinuxContainerSecurityContext.Builder security, Image image) throws ConfigFailure {
+    var user = containerContext.hasRunAsUser() ? containerContext.runAsUser() : pod.runAsUser();
+    if (containerContext.runAsNonRoot().or(pod::runAsNonRoot).orElse(false)) {
       refuseRoot(user, image);
     }
     if (user.isPresent()) {
@@ -101,7 +102,7 @@ public final class SecurityOptions {
     } else if (!image.getUsername().isEmpty()) {
       security.setRunAsUsername(image.getUsername());
     }
-    var group = own.hasRunAsGroup() ? own.runAsGroup() : pod.runAsGroup();
+    var group = containerContext.hasRunAsGroup() ? containerContext.runAsGroup() : pod.runAsGroup();
     if (group.isPresent()) {
       security.setRunAsGroup(Int64Value.newBuilder().setValue(group.getAsLong()));
       if (!security.hasRunAsUser() && security.getRunAsUsername().isEmpty()) {
@@ -130,7 +131,7 @@ public final class SecurityOptions {
   }
 
   private SecurityProfile seccomp(boolean privileged, boolean seccompDefault) {
-    var profile = own.hasSeccompProfile() ? own.seccompProfile() : pod.seccompProfile();
+    var profile = containerContext.hasSeccompProfile() ? containerContext.seccompProfile() : pod.seccompProfile();
     var ifUnset = seccompDefault ? SeccompProfileType.RUNTIME_DEFAULT : SeccompProfileType.UNCONFINED;
     var built = SecurityProfile.newBuilder();
     return switch (privileged ? SeccompProfileType.UNCONFINED : profile.type().orElse(ifUnset)) {

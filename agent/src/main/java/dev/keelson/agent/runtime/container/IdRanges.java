@@ -62,7 +62,7 @@ final class IdRanges {
       if (own.isPresent()) {
         return own.getAsLong();
       }
-      long first = free();
+      long first = firstFreeRange();
       var directory = Files.createDirectories(pods.resolve(podUid));
       // A file that a power cut damages does no harm: the pod's processes are gone too.
       Files.writeString(directory.resolve(FILE), first + "\n");
@@ -72,7 +72,7 @@ final class IdRanges {
     }
   }
 
-  private long free() throws IOException {
+  private long firstFreeRange() throws IOException {
     var taken = new HashSet<Long>();
     try (var directories = Files.newDirectoryStream(pods, Files::isDirectory)) {
       for (var directory : directories) {

@@ -21,7 +21,7 @@ record ImageMounts(Cri cri) {
   List<MountPoint> resolve(List<MountPoint> mounts) throws ConfigFailure, CriFailure {
     var resolved = new ArrayList<MountPoint>();
     for (var mount : mounts) {
-      resolved.add(mount.image().isEmpty() ? mount : mount.from(resolve(mount.image().get())));
+      resolved.add(mount.image().isEmpty() ? mount : mount.withImage(resolve(mount.image().get())));
     }
     return resolved;
   }

@@ -42,7 +42,7 @@ public record Inventory(List<PodSandbox> sandboxes, Map<String, Container> conta
     return sandbox.getState() == PodSandboxState.SANDBOX_READY;
   }
 
-  public boolean runs(String containerId) {
+  public boolean isRunning(String containerId) {
     var container = containerById.get(containerId);
     return container != null && container.getState() == ContainerState.CONTAINER_RUNNING;
   }
@@ -61,7 +61,7 @@ public record Inventory(List<PodSandbox> sandboxes, Map<String, Container> conta
   /** Returns the ids of a sandbox's running containers, by name. */
   public Map<String, String> running(String sandboxId) {
     return containerById.values().stream()
-        .filter(each -> each.getPodSandboxId().equals(sandboxId) && runs(each.getId()))
+        .filter(each -> each.getPodSandboxId().equals(sandboxId) && isRunning(each.getId()))
         .collect(Collectors.toMap(each -> each.getMetadata().getName(), Container::getId, (one, _) -> one));
   }
 

@@ -18,7 +18,7 @@ final class LogTail {
   private static final int BYTES_MAX = 2_048;
 
   /** Each line starts with a timestamp, the stream and a tag. */
-  private static final int WORDS_BEFORE = 3;
+  private static final int PREFIX_FIELDS = 3;
 
   private LogTail() {}
 
@@ -42,7 +42,7 @@ final class LogTail {
   }
 
   private static String content(String line) {
-    var words = line.split(" ", WORDS_BEFORE + 1);
-    return words.length > WORDS_BEFORE ? words[WORDS_BEFORE] : "";
+    var words = line.split(" ", PREFIX_FIELDS + 1);
+    return words.length > PREFIX_FIELDS ? words[PREFIX_FIELDS] : "";
   }
 }

@@ -1,7 +1,7 @@
 package dev.keelson.agent.runtime.container;
 
 import dev.keelson.agent.cgroup.PodCgroups;
-import dev.keelson.agent.device.Devices;
+import dev.keelson.agent.device.DraClaims;
 import dev.keelson.agent.device.plugin.Allocations;
 import dev.keelson.agent.fencing.PodFence;
 import dev.keelson.agent.metrics.PodMetrics;
@@ -15,4 +15,4 @@ import dev.keelson.agent.volume.Volumes;
 /** Everything that is needed to run a pod. */
 public record PodDependencies(
     Cri cri, PodCgroups cgroups, Volumes volumes, ReferencedObjects objects, Environment environment, Prober prober,
-    Hooks hooks, Devices devices, Allocations pluginDevices, PodMetrics metrics, PodFence fence) {}
+    Hooks hooks, DraClaims devices, Allocations pluginDevices, PodMetrics metrics, PodFence fence) {}

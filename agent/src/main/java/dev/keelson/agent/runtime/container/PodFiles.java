@@ -36,15 +36,16 @@ final class PodFiles {
     if (container.volumeMounts().stream().noneMatch(mount -> mount.mountPath().equals(HOSTS.toString()))) {
       var hosts = Files.createDirectories(directory(pod)).resolve("etc-hosts");
       // The node's file may be in any encoding. ISO 8859-1 passes its bytes through, and the rest is ASCII.
-      var own = Files.exists(HOSTS) ? Files.readString(HOSTS, StandardCharsets.ISO_8859_1) : "";
-      Files.write(hosts, HostsFile.text(pod, addresses, settings.domain(), own).getBytes(StandardCharsets.ISO_8859_1));
+      var nodeHosts = Files.exists(HOSTS) ? Files.readString(HOSTS, StandardCharsets.ISO_8859_1) : "";
+      Files.write(hosts, HostsFile.text(pod, addresses, settings.domain(), nodeHosts)
+          .getBytes(StandardCharsets.ISO_8859_1));
       Files.setPosixFilePermissions(hosts, PosixFilePermissions.fromString("rw-r--r--"));
       mounts.add(mount(HOSTS.toString(), hosts));
     }
-    var message = message(pod, container.name(), attempt);
+    var message = messageFile(pod, container.name(), attempt);
     Files.createDirectories(message.getParent());
     // Messages count as ephemeral storage, and those of older attempts are never read again.
-    Files.deleteIfExists(message(pod, container.name(), attempt - 2));
+    Files.deleteIfExists(messageFile(pod, container.name(), attempt - 2));
     Files.write(message, new byte[0]);
     // The container may run as any user, and has to write to it.
     Files.setPosixFilePermissions(message, PosixFilePermissions.fromString("rw-rw-rw-"));
@@ -61,13 +62,13 @@ final class PodFiles {
     return settings.pods().resolve(pod.uid());
   }
 
-  private Path message(Pod pod, String container, int attempt) {
+  private Path messageFile(Pod pod, String container, int attempt) {
     return directory(pod).resolve("containers").resolve(container).resolve(Integer.toString(attempt));
   }
 
   /** Returns the container's termination message, or with {@code FallbackToLogsOnError} the end of its log. */
   String terminationMessage(Pod pod, Container container, ContainerStatus status) {
-    var text = tail(message(pod, status.getMetadata().getName(), status.getMetadata().getAttempt()));
+    var text = tail(messageFile(pod, status.getMetadata().getName(), status.getMetadata().getAttempt()));
     boolean log = container.terminationMessagePolicy() == TerminationMessagePolicy.FALLBACK_TO_LOGS_ON_ERROR;
     if (text.isEmpty() && log && status.getExitCode() != 0) {
       return LogTail.read(Path.of(status.getLogPath()));

@@ -26,7 +26,7 @@ final class RecursiveMounts {
     if (mounts.stream().noneMatch(MountPoint::recursiveReadOnly) || areSupported(sandboxId)) {
       return mounts;
     }
-    var required = asking(container, "Enabled").findFirst();
+    var required = mountsWithMode(container, "Enabled").findFirst();
     if (required.isPresent()) {
       throw new ConfigFailure("volume \"" + required.get().name() + "\" requested recursive read-only"
           + " mode, but it is not supported by the runtime: use containerd 2.0 or later, or IfPossible");
@@ -41,11 +41,11 @@ final class RecursiveMounts {
 
   /** Whether the container's mounts with {@code IfPossible} are recursive. */
   static boolean werePossible(Container container, ContainerStatus status) {
-    return asking(container, "IfPossible").findAny().isPresent()
+    return mountsWithMode(container, "IfPossible").findAny().isPresent()
         && status.getMountsList().stream().anyMatch(Mount::getRecursiveReadOnly);
   }
 
-  private static Stream<VolumeMount> asking(Container container, String mode) {
+  private static Stream<VolumeMount> mountsWithMode(Container container, String mode) {
     return container.volumeMounts().stream()
         .filter(mount -> mount.recursiveReadOnly().orElse("").equals(mode));
   }

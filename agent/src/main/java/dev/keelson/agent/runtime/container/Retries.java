@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 final class Retries {
   private static final Logger LOG = LoggerFactory.getLogger(Retries.class);
   private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
-  static final Duration FAILING_MAX = Duration.ofMinutes(1);
+  static final Duration RETRY_TIMEOUT = Duration.ofMinutes(1);
 
   /** Must be safe to repeat. */
   @FunctionalInterface
@@ -35,9 +35,9 @@ final class Retries {
    * Returns when the request has succeeded, or its object no longer exists.
    *
    * @param what completes "Failed to ..."
-   * @throws CriFailure the last failure, after {@link #FAILING_MAX}; it has been logged as an error
+   * @throws CriFailure the last failure, after {@link #RETRY_TIMEOUT}; it has been logged as an error
    */
-  void until(String what, Request request) throws CriFailure, InterruptedException {
+  void untilSuccess(String what, Request request) throws CriFailure, InterruptedException {
     var attempts = new Attempts();
     Wait.forever().backingOff(BACKOFF).until(() -> attempts.succeeds(what, request));
   }
@@ -58,7 +58,7 @@ final class Retries {
         failures++;
         var now = clock.instant();
         failingSince = failed.isUnavailable() ? Optional.empty() : Optional.of(failingSince.orElse(now));
-        if (failingSince.filter(since -> !now.isBefore(since.plus(FAILING_MAX))).isPresent()) {
+        if (failingSince.filter(since -> !now.isBefore(since.plus(RETRY_TIMEOUT))).isPresent()) {
           LOG.error("Failed to {} after {} attempts: {}", what, failures, failed.text());
           throw failed;
         }

@@ -1,8 +1,8 @@
 /**
  * Creates, starts, stops and removes the sandboxes and containers of pods with sequences of CRI calls.
  *
- * <p>Start at {@link dev.keelson.agent.runtime.container.SandboxWork} and
- * {@link dev.keelson.agent.runtime.container.ContainerWork}. Both block and keep no state; the virtual threads of
+ * <p>Start at {@link dev.keelson.agent.runtime.container.SandboxOperations} and
+ * {@link dev.keelson.agent.runtime.container.ContainerOperations}. Both block and keep no state; the virtual threads of
  * {@code PodThreads} call them.
  *
  * <p>Must not know: when something is to be started or stopped, and the loop that decides it.

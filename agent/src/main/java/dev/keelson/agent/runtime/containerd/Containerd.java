@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class Containerd implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Containerd.class);
-  private static final Duration PAUSE = Duration.ofSeconds(1);
-  private static final Duration STOP_MAX = Duration.ofSeconds(10);
+  private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
   private static final long LOG_BYTES_MAX = 10 << 20;
   private static final Duration LOG_PERIOD = Duration.ofMinutes(1);
   private static final int CAP_SYS_RESOURCE = 24;
@@ -137,7 +137,7 @@ public final class Containerd implements AutoCloseable {
     AtomicFile.writeSecret(startFile(config), configuration(config) + "\n" + String.join("\n", checksums) + "\n");
     Files.deleteIfExists(oldStartFile(config));
     try {
-      var builder = new ProcessBuilder(Scopes.around("containerd", command))
+      var builder = new ProcessBuilder(Scopes.wrap("containerd", command))
           .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
       builder.environment().remove("KEELSON_JOIN"); // it outlives the agent, and hands its variables on
       noProxy.addTo(builder.environment());
@@ -165,7 +165,7 @@ public final class Containerd implements AutoCloseable {
   private void restartOnExit() {
     var _ = process.onExit().thenRun(() -> worker.post(() -> {
       LOG.warn("containerd has exited; restarting it");
-      worker.after(PAUSE, this::relaunch);
+      worker.after(RESTART_DELAY, this::relaunch);
     }));
   }
 
@@ -193,8 +193,8 @@ public final class Containerd implements AutoCloseable {
   private static void stop(ProcessHandle process) {
     process.destroy();
     try {
-      process.onExit().get(STOP_MAX.toSeconds(), TimeUnit.SECONDS);
-    } catch (InterruptedException ending) {
+      process.onExit().get(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException stuck) {
       process.destroyForcibly();

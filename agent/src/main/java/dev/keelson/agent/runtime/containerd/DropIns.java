@@ -71,12 +71,12 @@ public final class DropIns {
     var snapshotter = Toml.cri("containerd", "snapshotter");
     var name = Toml.at(merged, snapshotter).asText();
     if (!name.isEmpty() && !dump.hasSnapshotter(name) && !merged.path("proxy_plugins").has(name)) {
-      throw last(snapshotter).error("containerd has no snapshotter " + name + "; correct it, or add it to"
+      throw lastFileWith(snapshotter).error("containerd has no snapshotter " + name + "; correct it, or add it to"
           + " proxy_plugins");
     }
     var hosts = Toml.cri("registry", "config_path");
     if (!Toml.at(merged, hosts).asText().equals(config.registries().toString()) && config.hosts().isConfigured()) {
-      throw last(hosts).error("registry.config_path would disable registries.yaml and --registry-mirror; remove"
+      throw lastFileWith(hosts).error("registry.config_path would disable registries.yaml and --registry-mirror; remove"
           + " either it or them");
     }
   }
@@ -86,7 +86,7 @@ public final class DropIns {
     for (var runtime : runtimes.properties()) {
       var type = runtime.getValue().path("runtime_type").asText();
       if (type.isEmpty()) {
-        throw last(Toml.cri("containerd", "runtimes", runtime.getKey())).error("runtime " + runtime.getKey()
+        throw lastFileWith(Toml.cri("containerd", "runtimes", runtime.getKey())).error("runtime " + runtime.getKey()
             + " has no runtime_type; add one, such as " + ContainerdConfig.quoted(RUNC_SHIM));
       }
       for (var file : type.equals(RUNC_SHIM) ? files : List.<DropIn>of()) {
@@ -96,12 +96,12 @@ public final class DropIns {
     var key = Toml.cri("containerd", "default_runtime_name");
     var name = Toml.at(merged, key).asText("runc");
     if (!runtimes.has(name)) {
-      throw last(key).error("default_runtime_name is " + name + ", but no such runtime is defined; add it under"
+      throw lastFileWith(key).error("default_runtime_name is " + name + ", but no such runtime is defined; add it under"
           + " containerd.runtimes");
     }
   }
 
-  private DropIn last(List<String> key) {
+  private DropIn lastFileWith(List<String> key) {
     return files.reversed().stream().filter(file -> file.has(key)).findFirst().orElse(files.getLast());
   }
 

@@ -25,7 +25,7 @@ public record RegistryHosts(Optional<String> mirror, Registries registries) {
   private static final String FILE = "hosts.toml";
   private static final String ALL_OTHERS = "_default";
   /** Files without this line are an administrator's, and stay. */
-  private static final String MARK = "# Written by keelson agent at each start.\n";
+  private static final String GENERATED_HEADER = "# Written by keelson agent at each start.\n";
 
   boolean isConfigured() {
     return mirror.isPresent() || !registries.equals(Registries.NONE);
@@ -44,12 +44,12 @@ public record RegistryHosts(Optional<String> mirror, Registries registries) {
   private String file(String name) {
     var own = Registries.hostOf(name);
     var mirrors = new ArrayList<>(registries.mirrorsOf(name));
-    var text = new StringBuilder(MARK);
+    var text = new StringBuilder(GENERATED_HEADER);
     // A registry without TLS is written as its own mirror. Another attempt by HTTPS would hide its errors.
     if (!mirrors.isEmpty() && mirrors.getLast().getAuthority().equals(own) && !hasPrefix(mirrors.getLast())) {
       text.append("server = ").append(quoted(mirrors.removeLast())).append('\n');
     }
-    text.append(access(own, "header")).append("[host]\n"); // containerd 1.6 ignores a file without this table
+    text.append(tlsAndAuth(own, "header")).append("[host]\n"); // containerd 1.6 ignores a file without this table
     mirror.ifPresent(url -> text.append(host(url, url.replaceFirst("^https?://", "").replaceFirst("/.*", ""), false)));
     mirrors.stream().filter(url -> !mirror.equals(Optional.of(url.toString())))
         .forEach(url -> text.append(host(url.toString(), url.getAuthority(), hasPrefix(url))));
@@ -64,11 +64,11 @@ public record RegistryHosts(Optional<String> mirror, Registries registries) {
   private String host(String url, String host, boolean overridePath) {
     var table = "host." + quoted(url);
     return "[" + table + "]\n  capabilities = [\"pull\", \"resolve\"]\n"
-        + (overridePath ? "  override_path = true\n" : "") + access(host, table + ".header");
+        + (overridePath ? "  override_path = true\n" : "") + tlsAndAuth(host, table + ".header");
   }
 
   /** Logins other than bearer tokens are in containerd's main configuration. */
-  private String access(String host, String headerTable) {
+  private String tlsAndAuth(String host, String headerTable) {
     var text = new StringBuilder();
     registries.tlsOf(host).ifPresent(tls -> {
       tls.authority().ifPresent(file -> text.append("  ca = ").append(quoted(file)).append('\n'));
@@ -92,7 +92,7 @@ public record RegistryHosts(Optional<String> mirror, Registries registries) {
     }
     try (var entries = Files.list(directory)) {
       for (var old : entries.filter(entry -> !files.containsKey(entry.getFileName().toString())).toList()) {
-        if (TextFile.textIfExists(old.resolve(FILE)).startsWith(MARK)) {
+        if (TextFile.textIfExists(old.resolve(FILE)).startsWith(GENERATED_HEADER)) {
           Files.delete(old.resolve(FILE));
           // Even an empty directory hides the default one.
           var _ = old.toFile().delete();

@@ -25,7 +25,7 @@ record StartInputs(Path root, Map<String, String> variables) {
   static final StartInputs HERE = new StartInputs(Path.of("/"), System.getenv());
 
   /** systemd gives these new values at each start of a unit. */
-  private static final Set<String> OF_ONE_START =
+  private static final Set<String> PER_START_VARIABLES =
       Set.of("INVOCATION_ID", "JOURNAL_STREAM", "SYSTEMD_EXEC_PID", "WATCHDOG_PID");
 
   /** Where Go programs look for the machine's CAs. */
@@ -34,12 +34,12 @@ record StartInputs(Path root, Map<String, String> variables) {
   /** Returns one line for each kind of input: its name, a colon and a checksum. */
   List<String> checksums(String ociRuntime) throws IOException {
     var inherited = new TreeMap<>(variables);
-    inherited.keySet().removeIf(name -> OF_ONE_START.contains(name) || name.startsWith("KEELSON_"));
+    inherited.keySet().removeIf(name -> PER_START_VARIABLES.contains(name) || name.startsWith("KEELSON_"));
     var path = variables.getOrDefault("PATH", "");
     // containerd asks the OCI runtime for its features once.
     var programs = Stream.of("containerd", ociRuntime).flatMap(name -> SearchPath.find(name, path).stream()).toList();
     return List.of(line("programs", versions(programs)), line("variables", inherited.toString()),
-        line("CAs", versions(authorities())), line("limits", Files.readString(root.resolve("proc/self/limits"))));
+        line("CAs", versions(caFiles())), line("limits", Files.readString(root.resolve("proc/self/limits"))));
   }
 
   /** Returns the names of the inputs whose checksums differ. */
@@ -48,7 +48,7 @@ record StartInputs(Path root, Map<String, String> variables) {
         .toList();
   }
 
-  private List<Path> authorities() throws IOException {
+  private List<Path> caFiles() throws IOException {
     var files = new ArrayList<>(List.of(Path.of(variables.getOrDefault("SSL_CERT_FILE", ""))));
     var named = Stream.of(variables.getOrDefault("SSL_CERT_DIR", "").split(":", -1)).filter(name -> !name.isEmpty());
     for (var directory : Stream.concat(CA_DIRECTORIES.stream(), named).map(root::resolve).toList()) {

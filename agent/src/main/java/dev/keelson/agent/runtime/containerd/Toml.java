@@ -19,9 +19,9 @@ final class Toml {
   private static final String GRPC_TCP = "io.containerd.server.v1.grpc-tcp";
 
   /** Keys of version 3's section for images, by where version 2 has them. The others exist only in 2.x. */
-  private static final List<String> OF_CONTAINERD =
+  private static final List<String> CONTAINERD_KEYS =
       List.of("snapshotter", "disable_snapshot_annotations", "discard_unpacked_layers");
-  private static final List<String> OF_CRI = List.of("registry", "image_decryption", "max_concurrent_downloads",
+  private static final List<String> CRI_KEYS = List.of("registry", "image_decryption", "max_concurrent_downloads",
       "image_pull_progress_timeout", "image_pull_with_sync_fs", "stats_collect_period");
 
   /** The plugins of version 4 for containerd's listeners, with the tables of version 2. A later one wins. */
@@ -73,8 +73,8 @@ final class Toml {
 
   private static ObjectNode takeVersion2(ObjectNode images) {
     var cri = MAPPER.createObjectNode();
-    OF_CRI.stream().filter(images::has).forEach(key -> cri.set(key, images.remove(key)));
-    OF_CONTAINERD.stream().filter(images::has)
+    CRI_KEYS.stream().filter(images::has).forEach(key -> cri.set(key, images.remove(key)));
+    CONTAINERD_KEYS.stream().filter(images::has)
         .forEach(key -> cri.withObjectProperty("containerd").set(key, images.remove(key)));
     if (images.path("pinned_images") instanceof ObjectNode pinned && pinned.has("sandbox")) {
       cri.set("sandbox_image", pinned.remove("sandbox"));

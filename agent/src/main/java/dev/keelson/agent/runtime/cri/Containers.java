@@ -34,7 +34,7 @@ public final class Containers {
   private static final Duration SLACK = Duration.ofMinutes(1);
 
   /** The deadline for a command without a timeout. */
-  private static final Duration ENDLESS = Duration.ofDays(365);
+  private static final Duration NO_TIMEOUT = Duration.ofDays(365);
 
   private final Cri cri;
 
@@ -46,18 +46,19 @@ public final class Containers {
   public String create(String sandboxId, ContainerConfig config, PodSandboxConfig sandbox) throws CriFailure {
     var request = CreateContainerRequest.newBuilder()
         .setPodSandboxId(sandboxId).setConfig(config).setSandboxConfig(sandbox).build();
-    return cri.callThrottled(RuntimeServiceGrpc.getCreateContainerMethod(), request, Cri.USUAL).getContainerId();
+    return cri.callThrottled(RuntimeServiceGrpc.getCreateContainerMethod(), request, Cri.DEFAULT_TIMEOUT)
+        .getContainerId();
   }
 
   public void start(String id) throws CriFailure {
     var request = StartContainerRequest.newBuilder().setContainerId(id).build();
-    cri.callThrottled(RuntimeServiceGrpc.getStartContainerMethod(), request, Cri.USUAL);
+    cri.callThrottled(RuntimeServiceGrpc.getStartContainerMethod(), request, Cri.DEFAULT_TIMEOUT);
   }
 
   /** Changes the limits of a running container. Idempotent. */
   public void update(String id, LinuxContainerResources resources) throws CriFailure {
     var request = UpdateContainerResourcesRequest.newBuilder().setContainerId(id).setLinux(resources).build();
-    cri.callThrottled(RuntimeServiceGrpc.getUpdateContainerResourcesMethod(), request, Cri.USUAL);
+    cri.callThrottled(RuntimeServiceGrpc.getUpdateContainerResourcesMethod(), request, Cri.DEFAULT_TIMEOUT);
   }
 
   /** Stops a container, kills it after {@code grace}, and returns when it has exited. Idempotent. */
@@ -103,7 +104,7 @@ public final class Containers {
   public ExecSyncResponse run(String id, List<String> command, Duration limit) throws CriFailure {
     var request = ExecSyncRequest.newBuilder().setContainerId(id).addAllCmd(command)
         .setTimeout(limit.isZero() ? 0 : Math.max(1, limit.toSeconds())).build();
-    return cri.call(RuntimeServiceGrpc.getExecSyncMethod(), request, limit.isZero() ? ENDLESS : limit.plus(SLACK));
+    return cri.call(RuntimeServiceGrpc.getExecSyncMethod(), request, limit.isZero() ? NO_TIMEOUT : limit.plus(SLACK));
   }
 
   /** Returns the URL of the runtime's streaming server for an exec. The command starts when a client connects. */

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 /** A connection to a container runtime, which is opened again when it is lost. Thread-safe. */
 public final class Cri implements AutoCloseable {
   /** The default deadline, like kubelet's runtime-request-timeout. */
-  static final Duration USUAL = Duration.ofMinutes(2);
+  static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(2);
 
   /** Large enough for the container list of a full node, and for the output of commands. */
   private static final int RESPONSE_BYTES_MAX = 16 << 20;
@@ -36,11 +36,11 @@ public final class Cri implements AutoCloseable {
   private static final int THROTTLED_MAX = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
 
   /** A call that takes longer is stuck, and releases its permit: otherwise a few such pods would hold up all others. */
-  private static final Duration TURN_MAX = Duration.ofSeconds(20);
+  private static final Duration PERMIT_TIMEOUT = Duration.ofSeconds(20);
 
   private final Semaphore permits = new Semaphore(THROTTLED_MAX, true);
-  /** Held while waiting for {@link #permits}, so that its queue has at most one of {@link #callAfterOthers}. */
-  private final ReentrantLock entrance = new ReentrantLock(true);
+  /** Held while waiting for {@link #permits}, so that its queue has at most one of {@link #callLowPriority}. */
+  private final ReentrantLock lowPriorityLock = new ReentrantLock(true);
   private final UnixChannel channel;
   private volatile Consumer<String> removals = id -> {};
   private volatile Optional<RuntimeMetrics> metrics = Optional.empty();
@@ -102,7 +102,7 @@ public final class Cri implements AutoCloseable {
   }
 
   <Q, A> A call(MethodDescriptor<Q, A> method, Q request) throws CriFailure {
-    return call(method, request, USUAL);
+    return call(method, request, DEFAULT_TIMEOUT);
   }
 
   <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
@@ -117,30 +117,31 @@ public final class Cri implements AutoCloseable {
   /** Runs an expensive call once it has a permit. The wait does not count towards its deadline. */
   <Q, A> A callThrottled(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
     permits.acquireUninterruptibly();
-    return callInTurn(method, request, limit);
+    return callWithPermit(method, request, limit);
   }
 
   /**
    * Like {@link #callThrottled}, for the first step of a pod. Later steps overtake a backlog of these, so that pods
    * become ready one after another, instead of all at the end.
    */
-  <Q, A> A callAfterOthers(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
-    entrance.lock();
+  <Q, A> A callLowPriority(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
+    lowPriorityLock.lock();
     try {
       permits.acquireUninterruptibly();
     } finally {
-      entrance.unlock();
+      lowPriorityLock.unlock();
     }
-    return callInTurn(method, request, limit);
+    return callWithPermit(method, request, limit);
   }
 
-  private <Q, A> A callInTurn(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
-    var turn = new CompletableFuture<Boolean>().completeOnTimeout(false, TURN_MAX.toSeconds(), TimeUnit.SECONDS);
-    var _ = turn.thenRun(permits::release);
+  private <Q, A> A callWithPermit(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
+    var permitReturned = new CompletableFuture<Boolean>()
+        .completeOnTimeout(false, PERMIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    var _ = permitReturned.thenRun(permits::release);
     try {
       return call(method, request, limit);
     } finally {
-      turn.complete(true);
+      permitReturned.complete(true);
     }
   }
 

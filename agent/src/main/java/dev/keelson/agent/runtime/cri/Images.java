@@ -34,8 +34,8 @@ public final class Images {
 
   /** Returns empty if the image is not on the node. */
   public Optional<Image> find(String name) throws CriFailure {
-    var answer = inspect(name, false);
-    return answer.hasImage() ? Optional.of(answer.getImage()) : Optional.empty();
+    var response = inspect(name, false);
+    return response.hasImage() ? Optional.of(response.getImage()) : Optional.empty();
   }
 
   /** Returns the status; {@code verbose} adds the runtime's own details, such as the image's configuration. */

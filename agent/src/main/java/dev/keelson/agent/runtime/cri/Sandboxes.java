@@ -35,7 +35,7 @@ public final class Sandboxes {
   /** Creates and starts a sandbox, and returns its id. An empty {@code handler} selects the default runtime. */
   public String run(PodSandboxConfig config, String handler) throws CriFailure {
     var request = RunPodSandboxRequest.newBuilder().setConfig(config).setRuntimeHandler(handler).build();
-    return cri.callAfterOthers(RuntimeServiceGrpc.getRunPodSandboxMethod(), request, TIMEOUT).getPodSandboxId();
+    return cri.callLowPriority(RuntimeServiceGrpc.getRunPodSandboxMethod(), request, TIMEOUT).getPodSandboxId();
   }
 
   public PodSandboxStatus status(String id) throws CriFailure {

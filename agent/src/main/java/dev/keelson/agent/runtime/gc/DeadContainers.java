@@ -10,20 +10,20 @@ import java.util.Set;
 final class DeadContainers {
   private DeadContainers() {}
 
-  private record Place(String podUid, String name) {}
+  private record ContainerKey(String podUid, String name) {}
 
   /** Selects exited containers, but keeps the newest of each name in a known pod for {@code logs --previous}. */
-  static List<KeptContainer> superfluous(List<KeptContainer> containers, Set<String> podUids) {
-    var seen = new HashSet<Place>();
-    var superfluous = new ArrayList<KeptContainer>();
+  static List<ContainerInfo> removable(List<ContainerInfo> containers, Set<String> podUids) {
+    var seen = new HashSet<ContainerKey>();
+    var removable = new ArrayList<ContainerInfo>();
     containers.stream().filter(each -> !each.running())
-        .sorted(Comparator.comparing(KeptContainer::createdAt).reversed())
+        .sorted(Comparator.comparing(ContainerInfo::createdAt).reversed())
         .forEach(container -> {
-          boolean newest = seen.add(new Place(container.podUid(), container.name()));
+          boolean newest = seen.add(new ContainerKey(container.podUid(), container.name()));
           if (!newest || !podUids.contains(container.podUid())) {
-            superfluous.add(container);
+            removable.add(container);
           }
         });
-    return superfluous;
+    return removable;
   }
 }

@@ -11,15 +11,15 @@ final class DeadSandboxes {
   private DeadSandboxes() {}
 
   /** Selects stopped sandboxes, but keeps the newest of each known pod, because its creation may be under way. */
-  static List<KeptSandbox> superfluous(List<KeptSandbox> sandboxes, Set<String> podUids) {
+  static List<SandboxInfo> removable(List<SandboxInfo> sandboxes, Set<String> podUids) {
     var seen = new HashSet<String>();
-    var superfluous = new ArrayList<KeptSandbox>();
-    for (var sandbox : sandboxes.stream().sorted(Comparator.comparing(KeptSandbox::createdAt).reversed()).toList()) {
+    var removable = new ArrayList<SandboxInfo>();
+    for (var sandbox : sandboxes.stream().sorted(Comparator.comparing(SandboxInfo::createdAt).reversed()).toList()) {
       boolean newest = seen.add(sandbox.podUid());
       if (!sandbox.ready() && !(newest && podUids.contains(sandbox.podUid()))) {
-        superfluous.add(sandbox);
+        removable.add(sandbox);
       }
     }
-    return superfluous;
+    return removable;
   }
 }

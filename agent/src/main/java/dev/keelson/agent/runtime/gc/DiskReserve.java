@@ -11,10 +11,10 @@ import java.util.SplittableRandom;
  */
 final class DiskReserve {
   /** The space that is released at once. Less than one megabyte is enough for the runtime. */
-  static final int PIECE_BYTES = 4 << 20;
+  static final int FILE_BYTES = 4 << 20;
 
   /** Released one by one, because containers that still write may use up the first ones. */
-  static final int PIECES = 4;
+  static final int FILE_COUNT = 4;
 
   /** With less free space, the reserve itself would add to a shortage. */
   static final long REFILL_BYTES_MIN = 256L << 20;
@@ -32,27 +32,27 @@ final class DiskReserve {
    * @param freeBytes includes the space reserved for root, because runtimes run as root
    */
   void adjust(long freeBytes) throws IOException {
-    if (freeBytes < PIECE_BYTES) {
-      for (int i = 0; i < PIECES && !Files.deleteIfExists(piece(i)); i++) {
+    if (freeBytes < FILE_BYTES) {
+      for (int i = 0; i < FILE_COUNT && !Files.deleteIfExists(reserveFile(i)); i++) {
         // The next one may still be there.
       }
     } else if (freeBytes >= REFILL_BYTES_MIN) {
-      for (int i = 0; i < PIECES; i++) {
-        if (piece(i).toFile().length() < PIECE_BYTES) { // a power cut may leave it empty
-          write(piece(i));
+      for (int i = 0; i < FILE_COUNT; i++) {
+        if (reserveFile(i).toFile().length() < FILE_BYTES) { // a power cut may leave it empty
+          write(reserveFile(i));
         }
       }
     }
   }
 
-  private Path piece(int number) {
+  private Path reserveFile(int number) {
     return directory.resolve(Integer.toString(number));
   }
 
-  private void write(Path piece) throws IOException {
+  private void write(Path reserveFile) throws IOException {
     Files.createDirectories(directory);
-    var content = new byte[PIECE_BYTES];
+    var content = new byte[FILE_BYTES];
     new SplittableRandom().nextBytes(content); // file systems that compress would keep no space for zeros
-    Files.write(piece, content);
+    Files.write(reserveFile, content);
   }
 }

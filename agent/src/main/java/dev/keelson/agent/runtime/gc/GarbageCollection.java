@@ -2,8 +2,8 @@ package dev.keelson.agent.runtime.gc;
 
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.node.machine.Capacity;
-import dev.keelson.agent.node.machine.Gauge;
 import dev.keelson.agent.node.machine.Resource;
+import dev.keelson.agent.node.machine.ResourceMeter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -26,22 +26,23 @@ final class GarbageCollection {
   private static final Logger LOG = LoggerFactory.getLogger(GarbageCollection.class);
 
   private final RuntimeContents runtimeContents;
-  private final Gauge gauge;
+  private final ResourceMeter gauge;
   private final Supplier<Set<String>> podUids;
   private final GarbageCollectionSettings settings;
   private final InstantSource clock;
   private final ReentrantLock lock = new ReentrantLock();
   private final ImageAges ages;
   private final Instant started;
-  private final OldGroups groups;
+  private final OrphanCgroups orphanCgroups;
   private final DiskReserve reserve;
   private final Optional<LogDisk> logDisk;
-  private boolean looked;
+  private boolean imagesListed;
 
-  GarbageCollection(RuntimeContents runtimeContents, PodCgroups cgroups, Gauge gauge, Supplier<Set<String>> podUids,
+  GarbageCollection(RuntimeContents runtimeContents, PodCgroups cgroups, ResourceMeter gauge,
+      Supplier<Set<String>> podUids,
       GarbageCollectionSettings settings, Optional<LogDisk> logDisk, InstantSource clock) {
     this.logDisk = logDisk;
-    this.groups = new OldGroups(cgroups);
+    this.orphanCgroups = new OrphanCgroups(cgroups);
     this.reserve = new DiskReserve(settings.reserve());
     this.runtimeContents = runtimeContents;
     this.gauge = gauge;
@@ -92,8 +93,8 @@ final class GarbageCollection {
 
   private void rotateLogs() throws IOException {
     var now = clock.instant();
-    var running = runtimeContents.containers().stream().filter(KeptContainer::running).toList();
-    ages.noteUse(imagesOf(running), now);
+    var running = runtimeContents.containers().stream().filter(ContainerInfo::running).toList();
+    ages.recordUse(imagesOf(running), now);
     Cleanup.each(running, "rotate a log",
         container -> settings.rotation().rotate(container, runtimeContents, now));
   }
@@ -101,18 +102,18 @@ final class GarbageCollection {
   private void removeContainers() throws IOException {
     // Lists the pods last, so that a new pod's containers and cgroup are not taken for orphans.
     var containers = runtimeContents.containers();
-    var grouped = groups.podUids();
+    var uidsWithCgroup = orphanCgroups.podUids();
     var uids = podUids.get();
-    Cleanup.each(DeadContainers.superfluous(containers, uids), "remove a container",
+    Cleanup.each(DeadContainers.removable(containers, uids), "remove a container",
         container -> runtimeContents.removeContainer(container.id()));
-    groups.remove(grouped, uids);
+    orphanCgroups.remove(uidsWithCgroup, uids);
     OldLogs.remove(settings.logs(), podUids);
-    LogLinks.of(settings.logs()).removeDead();
+    LogLinks.of(settings.logs()).removeDangling();
   }
 
   private void removeSandboxes() throws IOException {
     var sandboxes = runtimeContents.sandboxes(); // first, so that a new pod's sandbox is not taken for an orphan
-    Cleanup.each(DeadSandboxes.superfluous(sandboxes, podUids.get()), "remove a sandbox",
+    Cleanup.each(DeadSandboxes.removable(sandboxes, podUids.get()), "remove a sandbox",
         sandbox -> runtimeContents.removeSandbox(sandbox.id()));
   }
 
@@ -120,27 +121,27 @@ final class GarbageCollection {
     var now = clock.instant();
     var images = runtimeContents.images();
     var used = imagesOf(runtimeContents.containers());
-    if (!looked) { // images from before the agent started do not count as new
-      ages.note(images, used, now.minus(settings.imageLifetime().min()));
-      looked = true;
+    if (!imagesListed) { // images from before the agent started do not count as new
+      ages.recordImages(images, used, now.minus(settings.imageLifetime().min()));
+      imagesListed = true;
     }
-    ages.note(images, used, now);
+    ages.recordImages(images, used, now);
     // What was used before the agent started is unknown.
     var expired = now.isBefore(started.plus(settings.imageLifetime().max()))
-        ? List.<KeptImage>of() : ages.expired(images, used, now);
+        ? List.<ImageInfo>of() : ages.expired(images, used, now);
     Cleanup.each(expired, "remove an image", image -> {
       runtimeContents.removeImage(image.id());
       LOG.info("Removed image {}, which was unused for longer than --image-maximum-gc-age", image.names());
     });
     var unneeded = ages.unneeded(images.stream().filter(image -> !expired.contains(image)).toList(), used,
-        bytesToFree - expired.stream().mapToLong(KeptImage::sizeBytes).sum(), now);
+        bytesToFree - expired.stream().mapToLong(ImageInfo::sizeBytes).sum(), now);
     Cleanup.each(unneeded, "remove an image", image -> runtimeContents.removeImage(image.id()));
     if (!unneeded.isEmpty()) {
       LOG.atInfo().addKeyValue("images", unneeded.size()).log("Removed unused images to free disk space");
     }
   }
 
-  private static Set<String> imagesOf(List<KeptContainer> containers) {
+  private static Set<String> imagesOf(List<ContainerInfo> containers) {
     return containers.stream().flatMap(container -> container.imageIds().stream()).collect(Collectors.toSet());
   }
 

@@ -9,4 +9,4 @@ import java.nio.file.Path;
  * @param reserve a directory for {@link DiskReserve}, on the disk of the container runtime
  */
 public record GarbageCollectionSettings(
-    LogRotation rotation, ImageDisk imageDisk, ImageLifetime imageLifetime, Path logs, Path reserve) {}
+    LogRotation rotation, ImageGcThresholds imageDisk, ImageLifetime imageLifetime, Path logs, Path reserve) {}

@@ -1,7 +1,7 @@
 package dev.keelson.agent.runtime.gc;
 
 import dev.keelson.agent.cgroup.PodCgroups;
-import dev.keelson.agent.node.machine.Gauge;
+import dev.keelson.agent.node.machine.ResourceMeter;
 import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
@@ -30,7 +30,7 @@ public final class GarbageCollector implements AutoCloseable {
    * @param podUids supplies all pods of this node. The list must be complete, because everything else is removed
    * @param logDisk present if the logs have a file system of their own
    */
-  public static GarbageCollector start(RuntimeContents runtimeContents, PodCgroups cgroups, Gauge gauge,
+  public static GarbageCollector start(RuntimeContents runtimeContents, PodCgroups cgroups, ResourceMeter gauge,
       Supplier<Set<String>> podUids, GarbageCollectionSettings settings, Optional<LogDisk> logDisk,
       InstantSource clock) {
     var collector = new GarbageCollector(
@@ -47,7 +47,7 @@ public final class GarbageCollector implements AutoCloseable {
   }
 
   /** Only rotates the logs of running containers, for a node that does not know all of its pods. */
-  public static GarbageCollector rotateLogs(RuntimeContents runtimeContents, PodCgroups cgroups, Gauge gauge,
+  public static GarbageCollector rotateLogs(RuntimeContents runtimeContents, PodCgroups cgroups, ResourceMeter gauge,
       GarbageCollectionSettings settings, InstantSource clock) {
     var collector = new GarbageCollector(
         new GarbageCollection(runtimeContents, cgroups, gauge, Set::of, settings, Optional.empty(), clock));

@@ -10,5 +10,5 @@ import java.time.Duration;
  * @param max the idle time after which an image is removed even if there is space; zero for no limit
  */
 public record ImageLifetime(Duration min, Duration max) {
-  public static final ImageLifetime USUAL = new ImageLifetime(Duration.ofMinutes(2), Duration.ZERO);
+  public static final ImageLifetime DEFAULT = new ImageLifetime(Duration.ofMinutes(2), Duration.ZERO);
 }

@@ -1,6 +1,6 @@
 package dev.keelson.agent.runtime.gc;
 
-import dev.keelson.agent.linux.Space;
+import dev.keelson.agent.linux.FileSystemSize;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -28,7 +28,7 @@ public final class LogDisk {
 
   @FunctionalInterface
   public interface Measure {
-    Space space(Path path) throws IOException;
+    FileSystemSize space(Path path) throws IOException;
   }
 
   /**
@@ -46,24 +46,25 @@ public final class LogDisk {
 
   /** Deletes rotated logs, the oldest first, while space is short. */
   void check() throws IOException {
-    boolean isShort = isShort();
-    var rotated = isShort ? rotated() : List.<Path>of();
-    for (int i = 0; isShort && i < rotated.size(); i++) {
+    boolean isLowOnSpace = isLowOnSpace();
+    var rotated = isLowOnSpace ? rotated() : List.<Path>of();
+    for (int i = 0; isLowOnSpace && i < rotated.size(); i++) {
       Files.deleteIfExists(rotated.get(i));
-      isShort = isShort();
+      isLowOnSpace = isLowOnSpace();
     }
-    if (isShort != full) {
-      full = isShort;
+    if (isLowOnSpace != full) {
+      full = isLowOnSpace;
       listener.accept(Optional.of("The file system of " + logs + " is almost full, and containers may lose their logs;"
           + " free space there, or lower --container-log-max-size").filter(_ -> full));
     }
   }
 
-  private boolean isShort() throws IOException {
+  private boolean isLowOnSpace() throws IOException {
     var space = measure.space(logs);
     // An absolute threshold is meant for the data disk, and may exceed a small file system for logs.
-    long least = Math.min(threshold.applyAsLong(space.bytes()), space.bytes() / 10);
-    return space.bytesFree() < (full ? least + least / 10 : least); // the margin keeps the condition from flapping
+    long minFree = Math.min(threshold.applyAsLong(space.bytes()), space.bytes() / 10);
+    // The margin keeps the condition from flapping.
+    return space.bytesFree() < (full ? minFree + minFree / 10 : minFree);
   }
 
   private List<Path> rotated() throws IOException {

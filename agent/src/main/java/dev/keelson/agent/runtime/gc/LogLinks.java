@@ -11,7 +11,7 @@ import java.nio.file.Path;
  * from the file name.
  */
 public record LogLinks(Path directory) {
-  private static final String END = ".log";
+  private static final String SUFFIX = ".log";
 
   /** The maximum length of a file name. */
   private static final int CHARS_MAX = 255;
@@ -23,15 +23,15 @@ public record LogLinks(Path directory) {
 
   public void add(Pod pod, String container, String containerId, Path log) throws IOException {
     var name = pod.name() + "_" + pod.namespace() + "_" + container + "-" + containerId;
-    var link = directory.resolve(name.substring(0, Math.min(name.length(), CHARS_MAX - END.length())) + END);
+    var link = directory.resolve(name.substring(0, Math.min(name.length(), CHARS_MAX - SUFFIX.length())) + SUFFIX);
     Files.createDirectories(directory);
     Files.deleteIfExists(link); // a truncated name may equal another container's
     Files.createSymbolicLink(link, log);
   }
 
-  void removeDead() throws IOException {
+  void removeDangling() throws IOException {
     if (Files.isDirectory(directory)) {
-      try (var links = Files.newDirectoryStream(directory, "*" + END)) {
+      try (var links = Files.newDirectoryStream(directory, "*" + SUFFIX)) {
         for (var link : links) {
           if (Files.isSymbolicLink(link) && !Files.exists(link)) {
             Files.deleteIfExists(link);

@@ -29,7 +29,7 @@ public record LogRotation(long bytesMax, int filesMax) {
   }
 
   /** Rotates a running container's log if it has reached the maximum size. */
-  void rotate(KeptContainer container, RuntimeContents runtimeContents, Instant now) throws IOException {
+  void rotate(ContainerInfo container, RuntimeContents runtimeContents, Instant now) throws IOException {
     var log = container.log();
     if (!Files.exists(log)) { // the agent was stopped between the two steps below
       runtimeContents.reopenLog(container.id());

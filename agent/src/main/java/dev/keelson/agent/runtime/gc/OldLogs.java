@@ -37,11 +37,11 @@ final class OldLogs {
     Cleanup.each(pods, "remove old logs", pod -> {
       var name = pod.getFileName().toString();
       if (!uids.contains(name.substring(name.lastIndexOf('_') + 1))) {
-        Removal.tree(pod);
+        Removal.deleteTree(pod);
         return;
       }
       for (var container : entries(pod)) {
-        for (var file : superfluous(entries(container))) {
+        for (var file : removable(entries(container))) {
           Files.deleteIfExists(file);
         }
       }
@@ -61,7 +61,7 @@ final class OldLogs {
   }
 
   /** Selects the files of old runs among those of one container. */
-  static List<Path> superfluous(Collection<Path> files) {
+  static List<Path> removable(Collection<Path> files) {
     var byAttempt = new TreeMap<Integer, List<Path>>(Comparator.reverseOrder());
     for (var file : files) {
       var name = file.getFileName().toString();

@@ -8,11 +8,11 @@ import java.util.Map;
 /** Lists and deletes what a container runtime stores. Calls block, and may come from any thread. */
 public interface RuntimeContents {
   /** Lists all containers, including exited ones, but no sandboxes. */
-  List<KeptContainer> containers() throws IOException;
+  List<ContainerInfo> containers() throws IOException;
 
-  List<KeptSandbox> sandboxes() throws IOException;
+  List<SandboxInfo> sandboxes() throws IOException;
 
-  List<KeptImage> images() throws IOException;
+  List<ImageInfo> images() throws IOException;
 
   /** Returns the size of each container's writable layer, by container id. Expensive. */
   Map<String, Footprint> layers() throws IOException;

@@ -73,7 +73,7 @@ public final class PullCredentials {
   private static byte[] decoded(String text) {
     try {
       return Base64.getDecoder().decode(text);
-    } catch (IllegalArgumentException garbled) {
+    } catch (IllegalArgumentException invalid) {
       return new byte[0];
     }
   }

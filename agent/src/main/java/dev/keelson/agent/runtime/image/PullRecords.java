@@ -55,7 +55,7 @@ final class PullRecords {
     this.markers = directory.resolve("pulling");
   }
 
-  boolean isOpen(Image image) throws IOException {
+  boolean isUnrestricted(Image image) throws IOException {
     var repositories = Stream.concat(image.getRepoTagsList().stream(), image.getRepoDigestsList().stream())
         .map(name -> ImageName.of(name).repository()).toList();
     return markers().stream().noneMatch(marker -> repositories.contains(marker.name().repository())
@@ -82,7 +82,7 @@ final class PullRecords {
       }
       var open = new ArrayList<String>();
       for (var image : images) {
-        if (isOpen(image)) {
+        if (isUnrestricted(image)) {
           open.add(image.getId());
         }
       }
@@ -122,8 +122,8 @@ final class PullRecords {
   }
 
   /** Records a successful pull without credentials. */
-  void open(Image image, ImageName name) throws IOException {
-    if (!isOpen(image)) {
+  void recordAnonymousPull(Image image, ImageName name) throws IOException {
+    if (!isUnrestricted(image)) {
       add(image, line(image, name, Optional.empty()));
     }
   }

@@ -47,7 +47,8 @@ public final class Pulls {
 
   /** Whether the pod may use the image without asking its registry. */
   boolean mayUse(Pod pod, String name, Image image) throws IOException, InterruptedException {
-    return !verifies || records.isOpen(image) || records.allows(image, ImageName.of(name), credentials.of(pod, name));
+    return !verifies || records.isUnrestricted(image)
+        || records.allows(image, ImageName.of(name), credentials.of(pod, name));
   }
 
   Image pull(Pod pod, String name) throws CriFailure, IOException, InterruptedException {
@@ -55,7 +56,7 @@ public final class Pulls {
     if (known.isEmpty()) {
       cri.images().pull(name, Optional.empty());
       var image = pulled(name);
-      records.open(image, ImageName.of(name));
+      records.recordAnonymousPull(image, ImageName.of(name));
       return image;
     }
     var marker = records.begin(ImageName.of(name), cri.images()::list);

@@ -24,14 +24,14 @@ final class LastLines {
   }
 
   /** Returns the position of the first of the last {@code lines} lines before {@code end}. */
-  long begin(long lines, long end) throws IOException {
+  long startOfLast(long lines, long end) throws IOException {
     long begin = end;
-    long former = before(begin);
+    long previous = lineStart(begin);
     long found = 0;
     while (found < lines && begin > 0) {
-      begin = former;
-      former = before(begin);
-      if (begin == 0 || isWhole(former)) {
+      begin = previous;
+      previous = lineStart(begin);
+      if (begin == 0 || isFullLine(previous)) {
         found++;
       }
     }
@@ -39,7 +39,7 @@ final class LastLines {
   }
 
   /** Returns the start of the file's line that ends at {@code end}. */
-  private long before(long end) throws IOException {
+  private long lineStart(long end) throws IOException {
     long at = end - 1; // the line's own newline
     while (at > 0 && byteAt(at - 1) != '\n') {
       at--;
@@ -55,14 +55,14 @@ final class LastLines {
     return window.get((int) (position - windowBegin));
   }
 
-  private boolean isWhole(long begin) throws IOException {
+  private boolean isFullLine(long begin) throws IOException {
     var head = ByteBuffer.allocate(HEAD_BYTES);
     read(head, begin);
     int end = 0;
     while (end < head.limit() && head.get(end) != '\n') {
       end++;
     }
-    return LogRecord.of(head.array(), 0, end).map(LogRecord::isWhole).orElse(true);
+    return LogRecord.of(head.array(), 0, end).map(LogRecord::endsLine).orElse(true);
   }
 
   private void read(ByteBuffer into, long position) throws IOException {

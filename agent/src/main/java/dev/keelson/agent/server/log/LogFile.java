@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A log file that is read from the beginning while it may still grow. It can still be read after it was renamed. */
 final class LogFile implements AutoCloseable {
-  private static final int PIECE_BYTES = 64 << 10;
+  private static final int BUFFER_BYTES = 64 << 10;
 
   private final Path path;
   private final FileChannel channel;
   private final @Nullable Object key;
-  private byte[] bytes = new byte[PIECE_BYTES];
+  private byte[] bytes = new byte[BUFFER_BYTES];
   private int from;
   private int to;
   /** The position in the file at which reading stops. */
@@ -58,7 +58,7 @@ final class LogFile implements AutoCloseable {
   /** Skips everything but the last lines. Unless {@code follow} is set, reading stops at the current end. */
   void skipToLast(long lines, boolean follow) throws IOException {
     long size = channel.size();
-    channel.position(new LastLines(channel).begin(lines, size));
+    channel.position(new LastLines(channel).startOfLast(lines, size));
     end = follow ? Long.MAX_VALUE : size;
   }
 

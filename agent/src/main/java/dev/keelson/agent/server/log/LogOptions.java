@@ -57,21 +57,21 @@ public record LogOptions(
     return !values.isEmpty() && !List.of("false", "0").contains(values.getFirst());
   }
 
-  private static OptionalLong number(Map<String, List<String>> query, String name, long least) {
+  private static OptionalLong number(Map<String, List<String>> query, String name, long minimum) {
     var text = text(query, name);
     if (text.isEmpty()) {
       return OptionalLong.empty();
     }
     try {
       long number = Long.parseLong(text.get());
-      if (number >= least) {
+      if (number >= minimum) {
         return OptionalLong.of(number);
       }
-    } catch (NumberFormatException notOne) {
+    } catch (NumberFormatException notANumber) {
       // Refused below, like a number that is too small.
     }
     throw Refusals.badRequest(
-        "%s must be an integer of at least %d, not \"%s\"".formatted(name, least, text.get()));
+        "%s must be an integer of at least %d, not \"%s\"".formatted(name, minimum, text.get()));
   }
 
   private static Instant time(String text) {

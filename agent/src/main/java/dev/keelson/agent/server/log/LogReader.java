@@ -8,9 +8,9 @@ import java.util.function.BooleanSupplier;
 /** Sends a container's log to a client, and continues while the container runs if the client wants that. */
 public final class LogReader implements AutoCloseable {
   /** The maximum delay for a client that follows the log; checking the length of a file costs some microseconds. */
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration POLL_PERIOD = Duration.ofMillis(100);
 
-  private static final int PIECE_BYTES = 32 << 10;
+  private static final int CHUNK_BYTES = 32 << 10;
 
   private final Path path;
   private final LogOptions options;
@@ -21,18 +21,18 @@ public final class LogReader implements AutoCloseable {
 
   public interface Listener {
     /** Sends a chunk, and returns when the client is ready for the next. */
-    void take(byte[] piece) throws InterruptedException;
+    void take(byte[] chunk) throws InterruptedException;
 
     /** Waits for the pause; false as soon as the client has disconnected. */
-    boolean stays(Duration pause) throws InterruptedException;
+    boolean staysConnected(Duration pause) throws InterruptedException;
 
-    /** Whether the container's standard error goes to {@link #takeError} instead of {@link #take}. */
+    /** Whether the container's standard error goes to {@link #writeError} instead of {@link #take}. */
     default boolean separatesStreams() {
       return false;
     }
 
-    default void takeError(byte[] piece) throws InterruptedException {
-      take(piece);
+    default void writeError(byte[] chunk) throws InterruptedException {
+      take(chunk);
     }
   }
 
@@ -57,7 +57,7 @@ public final class LogReader implements AutoCloseable {
       // Both are checked before reading, so that whatever is written afterwards is read in the next round.
       boolean replaced = options.follow() && file.isReplaced();
       more = options.follow() && (running.getAsBoolean() || replaced);
-      if (replaced && !listener.stays(PAUSE)) { // the runtime may still be writing to the old file
+      if (replaced && !listener.staysConnected(POLL_PERIOD)) { // the runtime may still be writing to the old file
         return;
       }
       copy(listener);
@@ -65,7 +65,7 @@ public final class LogReader implements AutoCloseable {
         file.close();
         file = LogFile.open(path);
       } else if (more) {
-        more = listener.stays(PAUSE);
+        more = listener.staysConnected(POLL_PERIOD);
       }
     }
   }
@@ -78,7 +78,7 @@ public final class LogReader implements AutoCloseable {
         isError = !isError;
       }
       text.add(next.get());
-      if (text.size() >= PIECE_BYTES) {
+      if (text.size() >= CHUNK_BYTES) {
         flush(listener);
       }
     }
@@ -90,7 +90,7 @@ public final class LogReader implements AutoCloseable {
       return;
     }
     if (isError) {
-      listener.takeError(text.take());
+      listener.writeError(text.take());
     } else {
       listener.take(text.take());
     }

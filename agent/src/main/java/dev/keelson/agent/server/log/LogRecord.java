@@ -10,7 +10,7 @@ import java.util.Optional;
  * line is read.
  */
 final class LogRecord {
-  private static final byte WHOLE = 'F';
+  private static final byte FULL_LINE_TAG = 'F';
 
   private final byte[] bytes;
   private final int begin;
@@ -30,14 +30,14 @@ final class LogRecord {
 
   /** Empty if the line has another format, which must not affect the other lines. */
   static Optional<LogRecord> of(byte[] bytes, int begin, int end) {
-    int source = after(bytes, begin, end);
-    int tags = after(bytes, source, end);
-    int text = after(bytes, tags, end);
+    int source = afterSpace(bytes, begin, end);
+    int tags = afterSpace(bytes, source, end);
+    int text = afterSpace(bytes, tags, end);
     return text > end ? Optional.empty() : Optional.of(new LogRecord(bytes, begin, source, tags, text, end));
   }
 
   /** Returns the position after the next space; beyond the end if there is none. */
-  private static int after(byte[] bytes, int from, int end) {
+  private static int afterSpace(byte[] bytes, int from, int end) {
     int at = from;
     while (at < end && bytes[at] != ' ') {
       at++;
@@ -55,8 +55,8 @@ final class LogRecord {
   }
 
   /** Whether this record ends a line of the container; long lines are written in parts. */
-  boolean isWhole() {
-    return bytes[tags] == WHOLE;
+  boolean endsLine() {
+    return bytes[tags] == FULL_LINE_TAG;
   }
 
   void writeText(OutputStream to) throws IOException {

@@ -15,43 +15,43 @@ final class LogText {
   private final LogOptions options;
   private final ByteArrayOutputStream text = new ByteArrayOutputStream();
   private long left;
-  private boolean within;
-  private boolean old;
+  private boolean midLine;
+  private boolean beforeSince;
 
   LogText(LogOptions options) {
     this.options = options;
     this.left = options.limitBytes().orElse(Long.MAX_VALUE);
-    this.old = options.since().isPresent();
+    this.beforeSince = options.since().isPresent();
   }
 
   void add(LogRecord log) throws IOException {
-    if (isOther(log) || isOld(log)) {
+    if (isOtherStream(log) || isBeforeSince(log)) {
       return;
     }
-    if (options.timestamps() && !within) {
+    if (options.timestamps() && !midLine) {
       text.writeBytes((padded(log.time()) + " ").getBytes(StandardCharsets.US_ASCII));
     }
     log.writeText(text);
-    within = !log.isWhole();
-    if (!within) {
+    midLine = !log.endsLine();
+    if (!midLine) {
       text.write('\n');
     }
   }
 
-  private boolean isOther(LogRecord log) {
+  private boolean isOtherStream(LogRecord log) {
     return options.source() != Source.ALL && log.isError() != (options.source() == Source.STDERR);
   }
 
   /** Records are ordered by time, so none is checked after the first that is new enough. */
-  private boolean isOld(LogRecord log) {
-    if (old) {
+  private boolean isBeforeSince(LogRecord log) {
+    if (beforeSince) {
       try {
-        old = Times.parse(log.time()).isBefore(options.since().orElseThrow());
+        beforeSince = Times.parse(log.time()).isBefore(options.since().orElseThrow());
       } catch (InvalidValue unreadable) {
         return true;
       }
     }
-    return old;
+    return beforeSince;
   }
 
   /** Restores the trailing zeros that runtimes omit, so that timestamps align and sort as text. */

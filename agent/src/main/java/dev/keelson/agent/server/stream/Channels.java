@@ -1,6 +1,6 @@
 package dev.keelson.agent.server.stream;
 
-import dev.keelson.agent.server.stream.StreamProxy.Ends;
+import dev.keelson.agent.server.stream.StreamProxy.StreamOptions;
 import dev.keelson.base.worker.Threads;
 import dev.keelson.serving.http.BlockingWebSocket;
 import java.io.IOException;
@@ -30,25 +30,25 @@ final class Channels {
   private static final int BYTES_PER_PONG = 64 << 10;
 
   private final BlockingWebSocket socket;
-  private final RuntimeConnection line;
+  private final RuntimeConnection runtime;
   private final SpdyStreams streams;
   private final Map<Integer, Integer> streamByChannel = new HashMap<>();
   private final Map<Integer, Integer> channelByStream = new HashMap<>();
 
-  Channels(BlockingWebSocket socket, RuntimeConnection line, Ends ends) throws IOException {
+  Channels(BlockingWebSocket socket, RuntimeConnection runtime, StreamOptions ends) throws IOException {
     this.socket = socket;
-    this.line = line;
-    this.streams = new SpdyStreams(line.input(), line.output());
-    begin(true, ERROR, "error");
-    begin(ends.stdin(), STDIN, "stdin");
-    begin(ends.stdout(), STDOUT, "stdout");
-    begin(ends.stderr() && !ends.tty(), STDERR, "stderr");
-    begin(ends.tty(), RESIZE, "resize");
+    this.runtime = runtime;
+    this.streams = new SpdyStreams(runtime.input(), runtime.output());
+    openStream(true, ERROR, "error");
+    openStream(ends.stdin(), STDIN, "stdin");
+    openStream(ends.stdout(), STDOUT, "stdout");
+    openStream(ends.stderr() && !ends.tty(), STDERR, "stderr");
+    openStream(ends.tty(), RESIZE, "resize");
   }
 
-  private void begin(boolean wanted, int channel, String type) throws IOException {
+  private void openStream(boolean wanted, int channel, String type) throws IOException {
     if (wanted) {
-      int stream = streams.begin(type);
+      int stream = streams.openStream(type);
       streamByChannel.put(channel, stream);
       channelByStream.put(stream, channel);
     }
@@ -57,7 +57,7 @@ final class Channels {
   void run() throws InterruptedException {
     var copyInput = Threads.start("stream copy", this::copyInput);
     socket.close(copyOutput() ? BlockingWebSocket.NORMAL : BlockingWebSocket.INTERNAL_ERROR);
-    line.close(); // The other thread may be waiting to write to it.
+    runtime.close(); // The other thread may be waiting to write to it.
     copyInput.join();
     streams.close();
   }
@@ -79,7 +79,7 @@ final class Channels {
           socket.pong();
         }
       }
-    } catch (IOException over) {
+    } catch (IOException closed) {
       // The caller closes both sides.
     }
     if (!errorReported) {
@@ -108,18 +108,18 @@ final class Channels {
   private void copyInput() {
     try {
       for (Optional<byte[]> message = socket.next(); message.isPresent(); message = socket.next()) {
-        if (!takes(message.get())) {
+        if (!forward(message.get())) {
           return;
         }
       }
     } catch (IOException gone) {
       // As if the client had closed it.
     }
-    line.close();
+    runtime.close();
   }
 
   /** Forwards a message. Returns false if the process has exited; its exit code may still be on its way. */
-  private boolean takes(byte[] message) {
+  private boolean forward(byte[] message) {
     if (message.length == 0) {
       return true;
     }

@@ -19,17 +19,17 @@ public final class Command {
    */
   public record Result(String output, String status) {}
 
-  /** Connects to the exec URL {@code place}, and returns when the command has exited. */
-  public static Result run(URI place) throws IOException {
-    try (var line = RuntimeConnection.open(place)) {
-      var head = line.ask("POST", StreamProxy.upgradeHeaders("v4.channel.k8s.io"));
+  /** Connects to the exec URL {@code url}, and returns when the command has exited. */
+  public static Result run(URI url) throws IOException {
+    try (var runtime = RuntimeConnection.open(url)) {
+      var head = runtime.sendRequest("POST", StreamProxy.upgradeHeaders("v4.channel.k8s.io"));
       if (!head.isUpgrade()) {
-        throw new IOException(new String(line.error(head), StandardCharsets.UTF_8).strip());
+        throw new IOException(new String(runtime.errorBody(head), StandardCharsets.UTF_8).strip());
       }
-      var streams = new SpdyStreams(line.input(), line.output());
-      int error = streams.begin("error");
-      streams.begin("stdout");
-      streams.begin("stderr");
+      var streams = new SpdyStreams(runtime.input(), runtime.output());
+      int error = streams.openStream("error");
+      streams.openStream("stdout");
+      streams.openStream("stderr");
       var output = new ByteArrayOutputStream();
       var status = new ByteArrayOutputStream();
       for (var data = streams.next(); data.isPresent(); data = streams.next()) {

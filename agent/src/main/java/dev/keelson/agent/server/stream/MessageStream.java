@@ -7,33 +7,33 @@ import java.util.Optional;
 
 /** Translates between the messages of a WebSocket and a stream of bytes. The boundaries of messages have no meaning. */
 final class MessageStream {
-  private static final int PIECE_BYTES = 32 << 10;
+  private static final int BUFFER_BYTES = 32 << 10;
 
   private MessageStream() {}
 
-  static void run(BlockingWebSocket socket, RuntimeConnection line) throws InterruptedException {
-    var copyInput = Threads.start("stream copy", () -> copyInput(socket, line));
-    var piece = new byte[PIECE_BYTES];
+  static void run(BlockingWebSocket socket, RuntimeConnection runtime) throws InterruptedException {
+    var copyInput = Threads.start("stream copy", () -> copyInput(socket, runtime));
+    var buffer = new byte[BUFFER_BYTES];
     try {
-      for (int read = line.input().read(piece); read >= 0; read = line.input().read(piece)) {
-        socket.write(piece, 0, read);
+      for (int read = runtime.input().read(buffer); read >= 0; read = runtime.input().read(buffer)) {
+        socket.write(buffer, 0, read);
       }
-    } catch (IOException over) {
+    } catch (IOException closed) {
       // One side has closed; the other is closed below.
     }
     socket.close(BlockingWebSocket.NORMAL);
-    line.close(); // The other thread may be waiting to write to it.
+    runtime.close(); // The other thread may be waiting to write to it.
     copyInput.join();
   }
 
-  private static void copyInput(BlockingWebSocket socket, RuntimeConnection line) {
+  private static void copyInput(BlockingWebSocket socket, RuntimeConnection runtime) {
     try {
       for (Optional<byte[]> message = socket.next(); message.isPresent(); message = socket.next()) {
-        line.output().write(message.get());
+        runtime.output().write(message.get());
       }
-    } catch (IOException over) {
+    } catch (IOException closed) {
       // As if the client had closed it.
     }
-    line.close();
+    runtime.close();
   }
 }

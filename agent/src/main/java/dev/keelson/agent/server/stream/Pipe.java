@@ -7,7 +7,7 @@ import java.util.function.ObjIntConsumer;
 
 /** Copies bytes in both directions until the runtime has finished or the client has disconnected. */
 final class Pipe {
-  private static final int PIECE_BYTES = 32 << 10;
+  private static final int BUFFER_BYTES = 32 << 10;
 
   private Pipe() {}
 
@@ -26,7 +26,7 @@ final class Pipe {
     var copyInput = Threads.start("stream copy", () -> copyInput(client, runtime, observer));
     try (client; runtime) {
       output.copy();
-    } catch (IOException over) {
+    } catch (IOException closed) {
       // One side has closed, and the try statement has closed the other.
     }
     copyInput.join();
@@ -34,12 +34,12 @@ final class Pipe {
 
   /** Leaves the runtime's side open if a write to it fails, because the exit code may still be on its way. */
   private static void copyInput(Tunnel client, RuntimeConnection runtime, ObjIntConsumer<byte[]> observer) {
-    var piece = new byte[PIECE_BYTES];
+    var buffer = new byte[BUFFER_BYTES];
     var input = client.input();
     try {
-      for (int read = input.read(piece); read >= 0; read = input.read(piece)) {
-        observer.accept(piece, read);
-        if (!takes(runtime, piece, read)) {
+      for (int read = input.read(buffer); read >= 0; read = input.read(buffer)) {
+        observer.accept(buffer, read);
+        if (!tryWrite(runtime, buffer, read)) {
           return;
         }
       }
@@ -49,9 +49,9 @@ final class Pipe {
     runtime.close();
   }
 
-  private static boolean takes(RuntimeConnection runtime, byte[] piece, int length) {
+  private static boolean tryWrite(RuntimeConnection runtime, byte[] buffer, int length) {
     try {
-      runtime.output().write(piece, 0, length);
+      runtime.output().write(buffer, 0, length);
       return true;
     } catch (IOException ended) {
       return false;

@@ -4,8 +4,8 @@ import dev.keelson.base.GoDialer;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.client.ClientConnection;
 import dev.keelson.serving.http.client.ClientRequest;
-import dev.keelson.serving.http.client.Parsing;
 import dev.keelson.serving.http.client.ResponseHead;
+import dev.keelson.serving.http.client.Strictness;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,7 +17,7 @@ import java.util.List;
 
 /** A connection to the runtime's streaming server: one HTTP upgrade request, then bytes in both directions. */
 final class RuntimeConnection implements AutoCloseable {
-  private static final Duration CONNECT_MAX = Duration.ofSeconds(10);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
   private static final int ERROR_BYTES_MAX = 64 << 10;
 
   private final URI url;
@@ -35,7 +35,7 @@ final class RuntimeConnection implements AutoCloseable {
     }
     try {
       return new RuntimeConnection(
-          url, GoDialer.connect(InetAddress.getByName(url.getHost()), url.getPort(), CONNECT_MAX));
+          url, GoDialer.connect(InetAddress.getByName(url.getHost()), url.getPort(), CONNECT_TIMEOUT));
     } catch (IOException refused) {
       throw new IOException("failed to connect to the container runtime's streaming server at " + url.getAuthority()
           + ": " + refused.getMessage(), refused);
@@ -43,11 +43,11 @@ final class RuntimeConnection implements AutoCloseable {
   }
 
   /** Sends the request and reads the head of the response. */
-  ResponseHead ask(String method, List<Header> headers) throws IOException {
+  ResponseHead sendRequest(String method, List<Header> headers) throws IOException {
     var target = url.getRawPath() + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
     try {
       return connection.send(
-          new ClientRequest(method, target, url.getAuthority(), headers, new byte[0]), Parsing.STRICT);
+          new ClientRequest(method, target, url.getAuthority(), headers, new byte[0]), Strictness.STRICT);
     } catch (IOException failure) {
       throw new IOException(
           "request to the container runtime's streaming server failed: " + failure.getMessage(), failure);
@@ -55,7 +55,7 @@ final class RuntimeConnection implements AutoCloseable {
   }
 
   /** Returns the body of a response that refuses the upgrade; empty if it has no Content-Length. */
-  byte[] error(ResponseHead head) throws IOException {
+  byte[] errorBody(ResponseHead head) throws IOException {
     return connection.input().readNBytes((int) Math.min(head.contentLength().orElse(0), ERROR_BYTES_MAX));
   }
 

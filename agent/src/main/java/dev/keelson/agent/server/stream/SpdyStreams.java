@@ -22,9 +22,9 @@ import java.util.zip.Deflater;
  */
 final class SpdyStreams {
   private static final int CONTROL = 0x8003;
-  private static final int BEGIN_STREAM = 1;
+  private static final int SYN_STREAM = 1;
   private static final int PING = 6;
-  private static final int LAST = 1;
+  private static final int FLAG_FIN = 1;
   private static final int HEAD_BYTES = 8;
   private static final int LENGTH_MAX = 0xff_ffff;
   private static final int HEADERS_BYTES_MAX = 1 << 10;
@@ -55,12 +55,12 @@ final class SpdyStreams {
   }
 
   /** Begins a stream for {@code stdin}, {@code error} and the like; returns its number. */
-  int begin(String type) throws IOException {
+  int openStream(String type) throws IOException {
     int stream = 2 * streams + 1; // a client's are odd
     streams++;
     var headers = headers("streamtype", type);
     int length = Integer.BYTES + Integer.BYTES + Short.BYTES + headers.length;
-    write(ByteBuffer.allocate(HEAD_BYTES + length).putShort((short) CONTROL).putShort((short) BEGIN_STREAM)
+    write(ByteBuffer.allocate(HEAD_BYTES + length).putShort((short) CONTROL).putShort((short) SYN_STREAM)
         .putInt(length).putInt(stream).putInt(0).putShort((short) 0).put(headers).array());
     return stream;
   }
@@ -87,7 +87,7 @@ final class SpdyStreams {
     if (length > LENGTH_MAX) {
       throw new IOException("a SPDY frame of " + length + " bytes exceeds the maximum of " + LENGTH_MAX);
     }
-    write(ByteBuffer.allocate(HEAD_BYTES + length).putInt(stream).putInt(last ? LAST << 24 | length : length)
+    write(ByteBuffer.allocate(HEAD_BYTES + length).putInt(stream).putInt(last ? FLAG_FIN << 24 | length : length)
         .put(bytes, offset, length).array());
   }
 
@@ -106,7 +106,7 @@ final class SpdyStreams {
       int first;
       try {
         first = in.readInt();
-      } catch (EOFException over) {
+      } catch (EOFException closed) {
         return Optional.empty();
       }
       int length = in.readInt() & LENGTH_MAX;

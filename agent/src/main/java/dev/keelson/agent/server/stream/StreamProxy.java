@@ -23,13 +23,13 @@ public final class StreamProxy {
   private static final String TUNNELLED = "SPDY/3.1+portforward.k8s.io";
 
   /** Headers of the protocol upgrade; none that identify the client. */
-  private static final List<String> PASSED_ON = List.of("upgrade", "x-stream-protocol-version", "sec-websocket-key",
-      "sec-websocket-version", "sec-websocket-protocol");
+  private static final List<String> FORWARDED_HEADERS = List.of("upgrade", "x-stream-protocol-version",
+      "sec-websocket-key", "sec-websocket-version", "sec-websocket-protocol");
 
   private StreamProxy() {}
 
   /** The streams of a process that are connected to the client. */
-  public record Ends(boolean stdin, boolean stdout, boolean stderr, boolean tty) {}
+  public record StreamOptions(boolean stdin, boolean stdout, boolean stderr, boolean tty) {}
 
   /** Rejects requests that do not ask for a protocol upgrade, because nothing else is possible. */
   public static void requireUpgrade(HttpCall call) {
@@ -41,20 +41,20 @@ public final class StreamProxy {
   }
 
   /** Proxies an exec or attach. */
-  public static void toProcess(HttpCall call, URI place, Ends ends) throws IOException, InterruptedException {
+  public static void toProcess(HttpCall call, URI url, StreamOptions ends) throws IOException, InterruptedException {
     if (offers(call, CHANNELS)) {
-      translate(call, place, CHANNELS, WITH_STATUS, (socket, line) -> new Channels(socket, line, ends).run());
+      translate(call, url, CHANNELS, WITH_STATUS, (socket, runtime) -> new Channels(socket, runtime, ends).run());
     } else {
-      pass(call, place, true);
+      passThrough(call, url, true);
     }
   }
 
   /** Proxies a port forwarding. */
-  public static void toPorts(HttpCall call, URI place) throws IOException, InterruptedException {
+  public static void toPorts(HttpCall call, URI url) throws IOException, InterruptedException {
     if (offers(call, TUNNELLED)) {
-      translate(call, place, TUNNELLED, "portforward.k8s.io", MessageStream::run);
+      translate(call, url, TUNNELLED, "portforward.k8s.io", MessageStream::run);
     } else {
-      pass(call, place, false);
+      passThrough(call, url, false);
     }
   }
 
@@ -63,37 +63,37 @@ public final class StreamProxy {
         .flatMap(header -> Arrays.stream(header.split(",", -1))).anyMatch(one -> one.strip().equals(protocol));
   }
 
-  private static void pass(HttpCall call, URI place, boolean toProcess) throws IOException, InterruptedException {
+  private static void passThrough(HttpCall call, URI url, boolean toProcess) throws IOException, InterruptedException {
     var headers = new ArrayList<Header>();
     headers.add(new Header("Connection", "Upgrade"));
-    PASSED_ON.forEach(name -> call.headers(name).forEach(value -> headers.add(new Header(name, value))));
-    try (var line = RuntimeConnection.open(place)) {
-      var head = line.ask(call.method(), headers);
+    FORWARDED_HEADERS.forEach(name -> call.headers(name).forEach(value -> headers.add(new Header(name, value))));
+    try (var runtime = RuntimeConnection.open(url)) {
+      var head = runtime.sendRequest(call.method(), headers);
       if (!head.isUpgrade()) {
-        refuse(call, line, head);
+        refuse(call, runtime, head);
       } else if (toProcess && head.first("x-stream-protocol-version").equals(WITH_STATUS)) {
-        SpdyProcess.run(call.upgrade(head.headers()), line);
+        SpdyProcess.run(call.upgrade(head.headers()), runtime);
       } else {
-        Pipe.run(call.upgrade(head.headers()), line);
+        Pipe.run(call.upgrade(head.headers()), runtime);
       }
     }
   }
 
   private interface Translation {
-    void run(BlockingWebSocket socket, RuntimeConnection line) throws IOException, InterruptedException;
+    void run(BlockingWebSocket socket, RuntimeConnection runtime) throws IOException, InterruptedException;
   }
 
   private static void translate(
-      HttpCall call, URI place, String offered, String spoken, Translation translation)
+      HttpCall call, URI url, String clientProtocol, String runtimeProtocol, Translation translation)
       throws IOException, InterruptedException {
-    try (var line = RuntimeConnection.open(place)) {
-      var head = line.ask("POST", upgradeHeaders(spoken));
+    try (var runtime = RuntimeConnection.open(url)) {
+      var head = runtime.sendRequest("POST", upgradeHeaders(runtimeProtocol));
       if (!head.isUpgrade()) {
-        refuse(call, line, head);
+        refuse(call, runtime, head);
         return;
       }
-      try (var socket = BlockingWebSocket.accept(call, List.of(new Header("Sec-WebSocket-Protocol", offered)))) {
-        translation.run(socket, line);
+      try (var socket = BlockingWebSocket.accept(call, List.of(new Header("Sec-WebSocket-Protocol", clientProtocol)))) {
+        translation.run(socket, runtime);
       }
     }
   }
@@ -105,9 +105,9 @@ public final class StreamProxy {
   }
 
   /** Passes the runtime's error response on to the client. */
-  private static void refuse(HttpCall call, RuntimeConnection line, ResponseHead head) throws IOException {
+  private static void refuse(HttpCall call, RuntimeConnection runtime, ResponseHead head) throws IOException {
     var headers = head.headers().stream()
         .filter(header -> header.name().toLowerCase(Locale.ROOT).startsWith("x-accepted-stream")).toList();
-    call.respond(head.status(), head.first("content-type"), line.error(head), headers);
+    call.respond(head.status(), head.first("content-type"), runtime.errorBody(head), headers);
   }
 }

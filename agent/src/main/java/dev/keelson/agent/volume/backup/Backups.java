@@ -1,13 +1,13 @@
 package dev.keelson.agent.volume.backup;
 
 import dev.keelson.agent.linux.Removal;
-import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.agent.volume.home.VolumeHomes;
 import dev.keelson.agent.volume.jail.Jail;
 import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.value.RecordJson;
-import dev.keelson.orchestrator.volume.data.Item;
+import dev.keelson.orchestrator.volume.data.CheckResult;
 import dev.keelson.orchestrator.volume.data.Job;
-import dev.keelson.orchestrator.volume.data.Verdict;
+import dev.keelson.orchestrator.volume.data.JobItem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,12 +30,12 @@ public final class Backups {
   private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
 
   private final Settings settings;
-  private final Homes homes;
+  private final VolumeHomes homes;
   private final Jail jail;
   private final Pause pause;
   private final Clones clones;
   private final Path cache;
-  private final Path rehearsal;
+  private final Path testRestoreDirectory;
   private final RepositoryMounts mounts;
   private volatile Optional<Thread> recovery = Optional.empty();
 
@@ -48,7 +48,7 @@ public final class Backups {
    */
   public record Settings(Path state, long bandwidth, Duration pauseLimit, Duration hookLimit) {}
 
-  public Backups(Settings settings, Homes homes, Jail jail, PodControl pods) {
+  public Backups(Settings settings, VolumeHomes homes, Jail jail, PodControl pods) {
     this.settings = settings;
     this.homes = homes;
     this.jail = jail;
@@ -56,7 +56,7 @@ public final class Backups {
         new PauseHooks(pods, settings.hookLimit()));
     this.clones = new Clones(homes.directory().resolve(".clones"), jail);
     this.cache = settings.state().resolve("cache");
-    this.rehearsal = settings.state().resolve("rehearsal");
+    this.testRestoreDirectory = settings.state().resolve("rehearsal");
     this.mounts = new RepositoryMounts(settings.state().resolve("mounts.json"));
   }
 
@@ -65,7 +65,7 @@ public final class Backups {
    * follow in the background, because the pods' authors decide how long those take.
    */
   public void recover() throws IOException {
-    cleanUp();
+    deleteCache();
     pause.thaw();
     recovery = Optional.of(Threads.startPlatform("backup recovery", () -> {
       try {
@@ -99,7 +99,7 @@ public final class Backups {
       throw failed;
     } finally {
       deleteCopies();
-      cleanUp();
+      deleteCache();
     }
   }
 
@@ -130,15 +130,15 @@ public final class Backups {
       }
     }
     progress.accept("pausing the pods");
-    var ofPause = new TreeSet<String>();
+    var pauseWarnings = new TreeSet<String>();
     try {
-      results.putAll(pauseAndFinish(backups, fileSystems, ofPause::add));
+      results.putAll(pauseAndFinish(backups, fileSystems, pauseWarnings::add));
     } catch (IOException failed) {
       // A failed job has no results, and an invalid timeout may be why its hook has failed.
-      throw ofPause.isEmpty() ? failed
-          : new IOException(failed.getMessage() + "; warning: " + String.join("; ", ofPause), failed);
+      throw pauseWarnings.isEmpty() ? failed
+          : new IOException(failed.getMessage() + "; warning: " + String.join("; ", pauseWarnings), failed);
     }
-    warnings.addAll(ofPause);
+    warnings.addAll(pauseWarnings);
     if (!warnings.isEmpty()) {
       results.put("warning", String.join("; ", warnings));
     }
@@ -189,11 +189,11 @@ public final class Backups {
       }
       return results;
     } finally {
-      cleanUp();
+      deleteCache();
     }
   }
 
-  private static Optional<String> forget(Restic restic, Item item) throws IOException, InterruptedException {
+  private static Optional<String> forget(Restic restic, JobItem item) throws IOException, InterruptedException {
     var kept = item.handling().kept();
     var present = restic.existing(Stream.concat(item.snapshots().stream(), kept.stream()).toList())
         .orElseThrow(() -> new IOException(ResticErrors.vanished(restic.location(), item.volume())));
@@ -213,7 +213,7 @@ public final class Backups {
     }
   }
 
-  /** Runs a CHECK or REHEARSE job, and returns the {@link Verdict} of each volume in JSON. */
+  /** Runs a CHECK or REHEARSE job, and returns the {@link CheckResult} of each volume in JSON. */
   public Map<String, String> check(Job job, Consumer<String> progress) throws IOException, InterruptedException {
     var results = new HashMap<String, String>();
     try {
@@ -222,23 +222,23 @@ public final class Backups {
       }
       return results;
     } finally {
-      cleanUp();
+      deleteCache();
     }
   }
 
-  private Verdict check(Job job, Item item, Consumer<String> progress) throws IOException, InterruptedException {
+  private CheckResult check(Job job, JobItem item, Consumer<String> progress) throws IOException, InterruptedException {
     var present = Restic.hasBase(job.repository()) ? restic(job, item).existing(item.snapshots())
         : Optional.<List<String>>empty();
     if (present.isEmpty()) {
       var location = job.repository().base() + "/" + item.volume();
-      return new Verdict(List.of(), ResticErrors.vanished(location, item.volume()), "", false);
+      return new CheckResult(List.of(), ResticErrors.vanished(location, item.volume()), "", false);
     }
-    var examination = new Examination(restic(job, item), progress);
+    var repositoryCheck = new RepositoryCheck(restic(job, item), progress);
     if (job.kind() == Job.Kind.REHEARSE && !present.get().isEmpty()) {
       awaitRecovery();
-      return new Rehearsal(examination, rehearsal, homes).of(present.get().getFirst());
+      return new TestRestore(repositoryCheck, testRestoreDirectory, homes).execute(present.get().getFirst());
     }
-    return examination.of(present.get(), item.handling().read(), item.handling().repair()).verdict();
+    return repositoryCheck.execute(present.get(), item.handling().read(), item.handling().repair()).verdict();
   }
 
   /** Fills an empty directory, and returns the snapshot that it used. The caller watches the disk, and syncs it. */
@@ -247,28 +247,29 @@ public final class Backups {
     var title = "restoring " + item.volume();
     progress.accept(title);
     try {
-      return new Retrieval(restic(job, item), step -> progress.accept(title + ": " + step)).of(item.snapshots(), data);
+      return new SnapshotRestore(restic(job, item), step -> progress.accept(title + ": " + step))
+          .restoreFirst(item.snapshots(), data);
     } finally {
-      cleanUp();
+      deleteCache();
     }
   }
 
-  private Restic restic(Job job, Item item) throws IOException {
+  private Restic restic(Job job, JobItem item) throws IOException {
     return new Restic(jail, cache, settings.bandwidth(), job.repository(), item);
   }
 
-  private void cleanUp() {
+  private void deleteCache() {
     delete(cache);
   }
 
   private void deleteCopies() {
     delete(clones.directory());
-    delete(rehearsal);
+    delete(testRestoreDirectory);
   }
 
   private static void delete(Path temporary) {
     try {
-      Removal.tree(temporary);
+      Removal.deleteTree(temporary);
     } catch (IOException failed) {
       LOG.warn("Failed to delete the temporary files of a backup; will retry at the next: {}", failed.toString());
     }

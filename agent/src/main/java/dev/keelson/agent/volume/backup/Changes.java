@@ -141,7 +141,7 @@ public final class Changes {
         int length = parent.pathLength() + bytes.length;
         if (length >= PATH_BYTES_MAX) {
           throw new IOException(data + " has a path of " + PATH_BYTES_MAX + " bytes or more, which cannot be copied ("
-              + Exit.brief(new String(path, 0, PATH_BYTES_SHOWN, StandardCharsets.UTF_8))
+              + ProcessResult.brief(new String(path, 0, PATH_BYTES_SHOWN, StandardCharsets.UTF_8))
               + "...); shorten or delete it");
         }
         System.arraycopy(bytes, 0, path, parent.pathLength(), bytes.length);

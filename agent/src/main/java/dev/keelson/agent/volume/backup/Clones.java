@@ -32,11 +32,12 @@ record Clones(Path directory, Jail jail) {
   }
 
   /** Clones a volume. Empty if a file cannot be cloned, such as one without copy-on-write on btrfs. */
-  Optional<Path> of(Path data) throws IOException, InterruptedException {
+  Optional<Path> cloneVolume(Path data) throws IOException, InterruptedException {
     var clone = create("clone");
     var exit = copy(data, clone);
     if (exit.code() != 0) {
-      LOG.info("Failed to clone {}; its pods stay paused for the last pass: {}", data, Exit.brief(exit.errors()));
+      LOG.info("Failed to clone {}; its pods stay paused for the last pass: {}", data,
+          ProcessResult.brief(exit.errors()));
       return Optional.empty();
     }
     return Optional.of(clone);
@@ -48,8 +49,9 @@ record Clones(Path directory, Jail jail) {
     return Files.createTempDirectory(Files.createDirectories(directory, mode), prefix);
   }
 
-  private Exit copy(Path from, Path to) throws IOException, InterruptedException {
-    return Exit.await(jail.start(List.of(new Bind(from, "/data", false), new Bind(to, "/clone", true)), Map.of(),
+  private ProcessResult copy(Path from, Path to) throws IOException, InterruptedException {
+    return ProcessResult.await(jail.start(List.of(new Bind(from, "/data", false), new Bind(to, "/clone", true)),
+        Map.of(),
         List.of("cp", "-a", "--reflink=always", "-T", "/data", "/clone")), _ -> { });
   }
 }

@@ -43,7 +43,7 @@ final class FileSystemThaw implements AutoCloseable {
   static FileSystemThaw start(List<Path> directories, Duration time) throws IOException {
     var command = new ArrayList<>(List.of("setsid", "sh", "-c", SCRIPT, "keelson-thaw", "" + time.toSeconds()));
     directories.forEach(directory -> command.add(directory.toString()));
-    var shell = Tools.HERE.start(command.toArray(String[]::new));
+    var shell = Tools.HOST.start(command.toArray(String[]::new));
     if (shell.getInputStream().read() != '\n') {
       shell.destroyForcibly();
       throw new IOException("backup hooks need the program fsfreeze on the node; install util-linux");

@@ -85,7 +85,7 @@ final class Freeze {
     var command = new ArrayList<>(List.of("setsid", "sh", "-c", SCRIPT, "keelson-freeze",
         Math.max(1, limit.toMillis()) + "e-3", freezers.getFirst().frozen(), freezers.getFirst().thawed()));
     freezers.forEach(freezer -> command.add(freezer.control().toString()));
-    return Tools.HERE.start(command.toArray(String[]::new));
+    return Tools.HOST.start(command.toArray(String[]::new));
   }
 
   /** Repeats the request to freeze until all are frozen. The first check comes one poll after the first request. */
@@ -142,8 +142,8 @@ final class Freeze {
     release(shell);
     return new IOException(shell.exitValue() == TIMED_OUT
         ? "the pods were resumed after " + GoDuration.format(limit) + ", before the backup's last pass had finished;"
-            + " raise the agent's --volume-pause-limit or their annotation " + Pause.LIMIT + ", or back up when they"
-            + " write less"
+            + " raise the agent's --volume-pause-limit or their annotation " + Pause.LIMIT_ANNOTATION
+            + ", or back up when they" + " write less"
         : "another process resumed the pods during the backup's last pass; try again");
   }
 

@@ -2,7 +2,7 @@ package dev.keelson.agent.volume.backup;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.keelson.agent.pod.probe.Commands;
+import dev.keelson.agent.pod.probe.ContainerExec;
 import dev.keelson.base.GoDuration;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.IOException;
@@ -63,7 +63,7 @@ record Hook(String title, String containerId, List<String> command, long timeout
         && (phase.equals("pre") || of(pod, "pre", containers, _ -> { }).isEmpty())) {
       return Optional.empty();
     }
-    var timeout = GoDuration.find(annotation(pod, prefix + "timeout", GoDuration.format(DEFAULT_TIMEOUT)))
+    var timeout = GoDuration.tryParse(annotation(pod, prefix + "timeout", GoDuration.format(DEFAULT_TIMEOUT)))
         .filter(time -> time.toMillis() > 0);
     if (timeout.isEmpty()) {
       warn.accept(invalid(pod, prefix + "timeout", "a positive duration") + " (30s applies)");
@@ -73,7 +73,7 @@ record Hook(String title, String containerId, List<String> command, long timeout
         containers.getOrDefault(container, ""), command, timeout.orElse(DEFAULT_TIMEOUT).toMillis(), required));
   }
 
-  static boolean isWanted(Pod pod) {
+  static boolean isConfigured(Pod pod) {
     return Stream.of("", "pre.", "post.").anyMatch(phase -> !pod.annotation(phase + PREFIX + "command").isEmpty());
   }
 
@@ -89,8 +89,8 @@ record Hook(String title, String containerId, List<String> command, long timeout
     }
   }
 
-  private static String annotation(Pod pod, String key, String otherwise) {
-    return pod.annotation(key).isEmpty() ? otherwise : pod.annotation(key);
+  private static String annotation(Pod pod, String key, String fallback) {
+    return pod.annotation(key).isEmpty() ? fallback : pod.annotation(key);
   }
 
   static String invalid(Pod pod, String key, String expected) {
@@ -102,24 +102,24 @@ record Hook(String title, String containerId, List<String> command, long timeout
   }
 
   /** Returns what went wrong, if anything. It gets no more time than {@code left}, whatever its timeout is. */
-  Optional<String> run(Commands commands, Duration left) throws InterruptedException {
+  Optional<String> run(ContainerExec commands, Duration left) throws InterruptedException {
     if (containerId.isEmpty()) {
       return Optional.of(title + " failed: the container is not running");
     }
     if (left.toMillis() <= 0) {
       return Optional.of(title + " did not run: earlier hooks have used up the agent's --volume-hook-limit");
     }
-    boolean isCut = left.toMillis() < timeoutMillis;
+    boolean isShortened = left.toMillis() < timeoutMillis;
     try {
-      var result = commands.run(containerId, command, isCut ? left : Duration.ofMillis(timeoutMillis));
+      var result = commands.run(containerId, command, isShortened ? left : Duration.ofMillis(timeoutMillis));
       return result.exitCode() == 0 ? Optional.empty() : Optional.of(title + " exited with code " + result.exitCode()
-          + (result.output().isBlank() ? "" : ": " + Exit.brief(result.output())));
+          + (result.output().isBlank() ? "" : ": " + ProcessResult.brief(result.output())));
     } catch (IOException failed) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      return Optional.of(title + " failed: " + Exit.brief(String.valueOf(failed.getMessage()))
-          + (isCut ? " (the agent's --volume-hook-limit is shorter than its timeout)" : ""));
+      return Optional.of(title + " failed: " + ProcessResult.brief(String.valueOf(failed.getMessage()))
+          + (isShortened ? " (the agent's --volume-hook-limit is shorter than its timeout)" : ""));
     }
   }
 }

@@ -2,7 +2,7 @@ package dev.keelson.agent.volume.backup;
 
 import dev.keelson.agent.cgroup.Freezer;
 import dev.keelson.agent.linux.BootClock;
-import dev.keelson.agent.volume.home.Gate;
+import dev.keelson.agent.volume.home.VolumeGate;
 import dev.keelson.base.GoDuration;
 import dev.keelson.base.file.AtomicFile;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -30,15 +30,15 @@ import org.slf4j.LoggerFactory;
  *
  * @param journal a file that exists while pods may be frozen or post hooks are outstanding
  */
-record Pause(Path journal, Duration limit, Gate gate, PodControl pods, PauseHooks hooks) {
+record Pause(Path journal, Duration limit, VolumeGate gate, PodControl pods, PauseHooks hooks) {
   /** The annotation with which a pod sets a shorter limit than the agent's. */
-  static final String LIMIT = "keelson.dev/backup-pause-limit";
+  static final String LIMIT_ANNOTATION = "keelson.dev/backup-pause-limit";
 
   private static final Logger LOG = LoggerFactory.getLogger(Pause.class);
   /** Covers the time that the container runtime adds to the timeouts of hooks. */
   private static final Duration SLACK = Duration.ofMinutes(5);
   /** A longer pause gets a warning, because Patroni renews its lock of 30 s every 10 s. */
-  private static final Duration LEASE_SAFE = Duration.ofSeconds(20);
+  private static final Duration WARN_AFTER = Duration.ofSeconds(20);
 
   /** The content of the journal. */
   record Undo(List<String> cgroups, List<Hook> hooks) {}
@@ -67,7 +67,7 @@ record Pause(Path journal, Duration limit, Gate gate, PodControl pods, PauseHook
         return Duration.ZERO;
       }
       users.values().forEach(pod -> held.push(pods.suspendProbes(pod)));
-      var paused = betweenHooks(users.values(), fileSystems, warn, work);
+      var paused = runBetweenHooks(users.values(), fileSystems, warn, work);
       warningFor(paused).ifPresent(warn);
       return paused;
     } finally {
@@ -78,33 +78,34 @@ record Pause(Path journal, Duration limit, Gate gate, PodControl pods, PauseHook
   }
 
   static Optional<String> warningFor(Duration paused) {
-    return paused.compareTo(LEASE_SAFE) < 0 ? Optional.empty() : Optional.of("the pods were paused for "
+    return paused.compareTo(WARN_AFTER) < 0 ? Optional.empty() : Optional.of("the pods were paused for "
         + paused.toSeconds() + " s, which can cause the failover of a replicated database; if they are one, limit the"
-        + " pause with their annotation " + LIMIT);
+        + " pause with their annotation " + LIMIT_ANNOTATION);
   }
 
   /** Returns the shortest limit that the agent or one of the pods allows. */
   private Duration limit(Collection<Pod> users, Consumer<String> warn) {
     var limits = new ArrayList<>(List.of(limit));
-    for (var pod : users.stream().filter(each -> !each.annotation(LIMIT).isEmpty()).toList()) {
-      GoDuration.find(pod.annotation(LIMIT)).filter(Duration::isPositive)
-          .ifPresentOrElse(limits::add, () -> warn.accept(Hook.invalid(pod, LIMIT, "a duration such as 15s")));
+    for (var pod : users.stream().filter(each -> !each.annotation(LIMIT_ANNOTATION).isEmpty()).toList()) {
+      GoDuration.tryParse(pod.annotation(LIMIT_ANNOTATION)).filter(Duration::isPositive)
+          .ifPresentOrElse(limits::add,
+              () -> warn.accept(Hook.invalid(pod, LIMIT_ANNOTATION, "a duration such as 15s")));
     }
     return Collections.min(limits);
   }
 
-  private Duration betweenHooks(Collection<Pod> users, List<Path> fileSystems, Consumer<String> warn, Freeze.Work work)
-      throws IOException, InterruptedException {
+  private Duration runBetweenHooks(Collection<Pod> users, List<Path> fileSystems, Consumer<String> warn,
+      Freeze.Work work) throws IOException, InterruptedException {
     var pre = hooks.of(users, "pre", warn);
     var undo =
         new Undo(users.stream().map(pod -> pods.cgroup(pod).toString()).toList(), hooks.of(users, "post", warn));
     var allowed = limit(users, warn);
     var failures = new LinkedHashMap<Hook, String>();
     if (pre.isEmpty() && undo.hooks().isEmpty()) {
-      return journaled(pre, undo, allowed, failures, work);
+      return runJournaled(pre, undo, allowed, failures, work);
     }
     try (var thaw = FileSystemThaw.start(fileSystems, allowed.plus(SLACK).plus(hooks.limit().multipliedBy(2)))) {
-      var paused = journaled(pre, undo, allowed, failures, work);
+      var paused = runJournaled(pre, undo, allowed, failures, work);
       boolean thawed = thaw.finish();
       if (thawed) {
         warn.accept("a backup hook froze a file system of the node, which was thawed again; remove fsfreeze from it");
@@ -120,8 +121,8 @@ record Pause(Path journal, Duration limit, Gate gate, PodControl pods, PauseHook
     }
   }
 
-  private Duration journaled(List<Hook> pre, Undo undo, Duration allowed, Map<Hook, String> failures, Freeze.Work work)
-      throws IOException, InterruptedException {
+  private Duration runJournaled(List<Hook> pre, Undo undo, Duration allowed, Map<Hook, String> failures,
+      Freeze.Work work) throws IOException, InterruptedException {
     AtomicFile.writeSecret(journal, RecordJson.write(undo).toString());
     boolean cancelled = false;
     try {
@@ -144,7 +145,7 @@ record Pause(Path journal, Duration limit, Gate gate, PodControl pods, PauseHook
 
   /** Resumes the pods that an earlier agent has left frozen. It does not wait for anything that they do. */
   void thaw() throws IOException {
-    for (var cgroup : outstanding().cgroups()) {
+    for (var cgroup : readJournal().cgroups()) {
       Freezer.thaw(Path.of(cgroup));
     }
   }
@@ -152,7 +153,7 @@ record Pause(Path journal, Duration limit, Gate gate, PodControl pods, PauseHook
   /** Ends a pause that an earlier agent has left. */
   void recover() throws IOException, InterruptedException {
     thaw();
-    var post = outstanding().hooks();
+    var post = readJournal().hooks();
     if (!post.isEmpty()) {
       LOG.info("Running the post hooks of an interrupted backup: {}", post.stream().map(Hook::title).toList());
       var _ = hooks.runPost(post);
@@ -163,7 +164,7 @@ record Pause(Path journal, Duration limit, Gate gate, PodControl pods, PauseHook
     Files.deleteIfExists(journal);
   }
 
-  private Undo outstanding() throws IOException {
+  private Undo readJournal() throws IOException {
     try {
       if (Files.exists(journal)) {
         return RecordJson.parse(Files.readString(journal), Undo.class);

@@ -32,7 +32,7 @@ record PauseHooks(PodControl pods, Duration limit) {
     for (var pod : users) {
       if (limit.isPositive()) {
         Hook.of(pod, phase, pods.containers(pod), warn).ifPresent(hooks::add);
-      } else if (Hook.isWanted(pod)) {
+      } else if (Hook.isConfigured(pod)) {
         warn.accept("the hooks of pod " + pod.namespace() + "/" + pod.name() + " were skipped, because the agent's"
             + " --volume-hook-limit is 0");
       }

@@ -1,6 +1,6 @@
 package dev.keelson.agent.volume.backup;
 
-import dev.keelson.agent.pod.probe.Commands;
+import dev.keelson.agent.pod.probe.ContainerExec;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.Closeable;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ public interface PodControl {
   /** Returns the ids of a pod's running containers, by their names. */
   Map<String, String> containers(Pod pod);
 
-  Commands commands();
+  ContainerExec commands();
 
   /** Suspends the pod's probes until the result is closed. */
   Closeable suspendProbes(Pod pod);

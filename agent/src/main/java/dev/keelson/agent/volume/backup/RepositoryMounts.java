@@ -4,7 +4,7 @@ import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.base.file.AtomicFile;
 import dev.keelson.base.file.Mount;
 import dev.keelson.orchestrator.value.RecordJson;
-import dev.keelson.orchestrator.volume.data.Handling;
+import dev.keelson.orchestrator.volume.data.RepositoryOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,18 +27,19 @@ record RepositoryMounts(Path file) {
   /**
    * Throws if the last backup to that directory went to a file system that is not mounted now.
    *
-   * @param ofOthers the mount point on other nodes ({@link Handling#mount}), which applies until this node has
-   *     repositories there
+   * @param otherNodesMount the mount point on other nodes ({@link RepositoryOptions#mount}), which applies until this
+   * node has repositories there
    */
-  void require(String base, String ofOthers) throws IOException {
+  void require(String base, String otherNodesMount) throws IOException {
     var point = read().get(base);
     if (point != null && !point.equals("/") && mountPoints().noneMatch(Path.of(point)::equals)) {
       throw new IOException("the disk of " + base + " is not mounted at " + point + "; mount it, or delete " + file
           + " on the node to back up without it");
     }
-    if (point == null && !ofOthers.isEmpty() && !mountPoint(base).startsWith(ofOthers) && !isUsedLocally(base)) {
-      throw new IOException(base + " is a mount on other nodes, but nothing is mounted at " + ofOthers + " here; mount"
-          + " it, or create the file " + base + "/" + LOCAL + " to back up to this node's own disk");
+    if (point == null && !otherNodesMount.isEmpty() && !mountPoint(base).startsWith(otherNodesMount)
+        && !isUsedLocally(base)) {
+      throw new IOException(base + " is a mount on other nodes, but nothing is mounted at " + otherNodesMount
+          + " here; mount" + " it, or create the file " + base + "/" + LOCAL + " to back up to this node's own disk");
     }
   }
 
@@ -70,6 +71,6 @@ record RepositoryMounts(Path file) {
   }
 
   private static Stream<Path> mountPoints() throws IOException {
-    return Mount.table(Path.of("/proc/self/mountinfo")).stream().map(Mount::target);
+    return Mount.readTable(Path.of("/proc/self/mountinfo")).stream().map(Mount::target);
   }
 }

@@ -10,9 +10,9 @@ import dev.keelson.agent.volume.jail.WriteGuard;
 import dev.keelson.base.file.AtomicFile;
 import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.value.RecordJson;
-import dev.keelson.orchestrator.volume.data.Handling;
-import dev.keelson.orchestrator.volume.data.Item;
+import dev.keelson.orchestrator.volume.data.JobItem;
 import dev.keelson.orchestrator.volume.data.Repository;
+import dev.keelson.orchestrator.volume.data.RepositoryOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -41,7 +41,7 @@ final class Restic {
   private static final int PACKS_AT_ONCE = 4;
 
   private final Jail jail;
-  private final Path work;
+  private final Path cacheDirectory;
   private final long bandwidth;
   private final Repository repository;
   private final String password;
@@ -60,10 +60,10 @@ final class Restic {
   /** An element of the output of {@code snapshots}. */
   record Listed(String id) {}
 
-  /** @param work a directory for the cache, which the caller deletes */
-  Restic(Jail jail, Path work, long bandwidth, Repository repository, Item item) throws IOException {
+  /** @param cacheDirectory a directory for the cache, which the caller deletes */
+  Restic(Jail jail, Path cacheDirectory, long bandwidth, Repository repository, JobItem item) throws IOException {
     this.jail = jail;
-    this.work = work;
+    this.cacheDirectory = cacheDirectory;
     this.bandwidth = bandwidth;
     this.repository = repository;
     this.password = item.password();
@@ -113,7 +113,7 @@ final class Restic {
     var process = start(List.of(), false, List.of("list", "snapshots"));
     var inTime = process.onExit().orTimeout(CONNECT_SECONDS, TimeUnit.SECONDS);
     var _ = inTime.whenCompleteAsync((_, _) -> Jail.kill(process), task -> Threads.startPlatform("restic kill", task));
-    var exit = Exit.await(process, ids::add);
+    var exit = ProcessResult.await(process, ids::add);
     if (exit.code() == 0) {
       return Optional.of(ids);
     }
@@ -131,7 +131,7 @@ final class Restic {
       if (!OwnedFiles.entries(Path.of(location, "snapshots")).isEmpty()) {
         throw new IOException(location + " has snapshots, but no file \"config\"; bring it back, or delete the rest");
       }
-      WriteGuard.requireRoom(Path.of(repository.base()));
+      WriteGuard.requireSpace(Path.of(repository.base()));
       var _ = Jail.find("restic"); // without restic, no directory is left behind
       Files.createDirectories(Path.of(location));
     }
@@ -143,7 +143,7 @@ final class Restic {
    * live pass of a failed backup.
    *
    * @param live whether files may vanish meanwhile
-   * @param attempt see {@link Handling#attempt}
+   * @param attempt see {@link RepositoryOptions#attempt}
    */
   Snapshot backup(Path data, Optional<String> parent, boolean live, String attempt, Consumer<String> percent)
       throws IOException, InterruptedException {
@@ -161,8 +161,8 @@ final class Restic {
     return new Snapshot(summaries.getLast().snapshot(), exit.code() == 0, summaries.getLast().bytes());
   }
 
-  /** Returns the snapshots that were saved with this {@link Handling#attempt}. */
-  List<String> of(String attempt) throws IOException, InterruptedException {
+  /** Returns the snapshots that were saved with this {@link RepositoryOptions#attempt}. */
+  List<String> snapshotsOfAttempt(String attempt) throws IOException, InterruptedException {
     var json = read("snapshots", "--json", tag(attempt)).getBytes(UTF_8);
     return Stream.of(RecordJson.decode(json, Listed[].class)).map(Listed::id).toList();
   }
@@ -176,7 +176,7 @@ final class Restic {
     var errors = new CheckErrors();
     progress.accept("checking");
     var arguments = read.isEmpty() ? List.of("check") : List.of("check", "--read-data-subset=" + read);
-    var exit = Exit.await(start(List.of(), false, arguments), line -> PERCENT.matcher(line).results()
+    var exit = ProcessResult.await(start(List.of(), false, arguments), line -> PERCENT.matcher(line).results()
         .forEach(done -> progress.accept("checking: " + done.group(1) + "%")), errors::add);
     if (exit.mentions("repository contains errors", "loadindex returned errors")) {
       return Optional.of(errors);
@@ -186,8 +186,8 @@ final class Restic {
   }
 
   /** Whether the index has all data of a snapshot. {@code restic check} does not name the damaged ones. */
-  boolean isWhole(String id) throws IOException, InterruptedException {
-    var exit = Exit.await(start(List.of(), false, List.of("stats", "--mode=raw-data", id)), _ -> { });
+  boolean isIntact(String id) throws IOException, InterruptedException {
+    var exit = ProcessResult.await(start(List.of(), false, List.of("stats", "--mode=raw-data", id)), _ -> { });
     if (exit.mentions("not found", "ignoring \"")) { // the exit code is 0 if the snapshot itself is unreadable
       return false;
     }
@@ -237,7 +237,7 @@ final class Restic {
       arguments.add("--sparse");
     }
     var process = start(List.of(new Bind(data, DATA, true)), false, arguments);
-    check(Exit.await(process, line -> report(line, percent, _ -> { })));
+    check(ProcessResult.await(process, line -> report(line, percent, _ -> { })));
   }
 
   private static void report(String line, Consumer<String> percent, Consumer<Report> summary) {
@@ -254,20 +254,21 @@ final class Restic {
   }
 
   /** @param growing a directory whose disk must not fill up */
-  private Exit write(List<Bind> binds, List<String> arguments, Optional<Path> growing, Consumer<String> output)
+  private ProcessResult write(List<Bind> binds, List<String> arguments, Optional<Path> growing, Consumer<String> output)
       throws IOException, InterruptedException {
     var exit = writeOnce(binds, arguments, growing, output);
     return ResticErrors.isLocked(exit) && unlock() ? writeOnce(binds, arguments, growing, output) : exit;
   }
 
-  private Exit writeOnce(List<Bind> binds, List<String> arguments, Optional<Path> growing, Consumer<String> output)
-      throws IOException, InterruptedException {
+  private ProcessResult writeOnce(List<Bind> binds, List<String> arguments, Optional<Path> growing,
+      Consumer<String> output) throws IOException, InterruptedException {
     if (growing.isEmpty()) {
-      return Exit.await(start(binds, true, arguments), output);
+      return ProcessResult.await(start(binds, true, arguments), output);
     }
-    WriteGuard.requireRoom(growing.get());
+    WriteGuard.requireSpace(growing.get());
     var process = start(binds, true, arguments);
-    return WriteGuard.during(growing.get(), growing.get(), () -> Jail.kill(process), () -> Exit.await(process, output));
+    return WriteGuard.during(growing.get(), growing.get(), () -> Jail.kill(process),
+        () -> ProcessResult.await(process, output));
   }
 
   /** Removes the locks if all are stale, and returns whether they were. */
@@ -283,11 +284,11 @@ final class Restic {
 
   private String read(String... arguments) throws IOException, InterruptedException {
     var lines = new ArrayList<String>();
-    check(Exit.await(start(List.of(), false, List.of(arguments)), lines::add));
+    check(ProcessResult.await(start(List.of(), false, List.of(arguments)), lines::add));
     return String.join("\n", lines);
   }
 
-  private void check(Exit exit) throws IOException {
+  private void check(ProcessResult exit) throws IOException {
     if (exit.code() != 0) {
       throw ResticErrors.explain(exit, location);
     }
@@ -308,13 +309,13 @@ final class Restic {
       binds.add(new Bind(Path.of(location), "/repository", writes));
       command.addAll(List.of("--repo=/repository", "--no-cache"));
     } else {
-      binds.add(new Bind(Files.createDirectories(work), "/cache", true));
+      binds.add(new Bind(Files.createDirectories(cacheDirectory), "/cache", true));
       environment.put("AWS_DEFAULT_REGION", repository.region());
       command.add("--repo=s3:" + repository.endpoint() + "/" + location.substring(S3.length()));
       // restic would otherwise put the bucket into the host name for Amazon and Google.
       command.addAll(List.of("--option=s3.bucket-lookup=path", "--cache-dir=/cache"));
       if (!repository.caPem().isEmpty()) {
-        AtomicFile.writePublic(work.resolve("ca.pem"), repository.caPem());
+        AtomicFile.writePublic(cacheDirectory.resolve("ca.pem"), repository.caPem());
         command.add("--cacert=/cache/ca.pem");
       }
     }

@@ -17,20 +17,21 @@ final class ResticErrors {
     /** The line of restic's output that reports corrupt data; empty if there is none. */
     final String corruption;
 
-    private Unexplained(String message, Exit exit) {
+    private Unexplained(String message, ProcessResult exit) {
       super(message);
-      this.corruption = exit.errors().lines().filter(CORRUPT.asPredicate()).findFirst().map(Exit::brief).orElse("");
+      this.corruption = exit.errors().lines().filter(CORRUPT.asPredicate()).findFirst().map(ProcessResult::brief)
+          .orElse("");
     }
   }
 
   private ResticErrors() {}
 
-  static boolean isLocked(Exit exit) {
+  static boolean isLocked(ProcessResult exit) {
     return exit.code() != 0 && exit.code() != INCOMPLETE && exit.mentions("already locked");
   }
 
   /** Whether the bucket has responded that it has no such repository. */
-  static boolean isAbsent(Exit exit) {
+  static boolean isAbsent(ProcessResult exit) {
     return exit.mentions("key does not exist", "repository does not exist") && !exit.mentions("bucket does not exist");
   }
 
@@ -45,8 +46,8 @@ final class ResticErrors {
         "cannot reach " + repository + " (" + cause + "); check --backup-s3-endpoint and the node's network");
   }
 
-  static IOException explain(Exit exit, String repository) {
-    var cause = Exit.brief(exit.errors().lines().filter(line -> line.contains("Fatal:")).findFirst()
+  static IOException explain(ProcessResult exit, String repository) {
+    var cause = ProcessResult.brief(exit.errors().lines().filter(line -> line.contains("Fatal:")).findFirst()
         .filter(line -> !line.contains("There were")).orElse(exit.errors()));
     if (exit.code() == INCOMPLETE) {
       return new IOException("restic could not read the whole volume (" + cause + "); repair or delete those files");

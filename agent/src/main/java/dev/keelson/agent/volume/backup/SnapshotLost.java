@@ -1,20 +1,20 @@
 package dev.keelson.agent.volume.backup;
 
-import dev.keelson.orchestrator.volume.data.Loss;
+import dev.keelson.orchestrator.volume.data.LostSnapshots;
 import java.io.IOException;
 
 /** A restore has failed because of what the repository holds, and not because of the node or the network. */
 public final class SnapshotLost extends IOException {
   private static final long serialVersionUID = 1;
 
-  private final transient Loss loss;
+  private final transient LostSnapshots loss;
 
-  public SnapshotLost(String message, Loss loss) {
+  public SnapshotLost(String message, LostSnapshots loss) {
     super(message);
     this.loss = loss;
   }
 
-  public Loss loss() {
+  public LostSnapshots loss() {
     return loss;
   }
 }

@@ -1,6 +1,6 @@
 package dev.keelson.agent.volume.backup;
 
-import dev.keelson.orchestrator.volume.data.Item;
+import dev.keelson.orchestrator.volume.data.JobItem;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * owns it, and waits while the thread "backup pause" runs {@link #duringPause}.
  */
 final class VolumeBackup {
-  private final Item item;
+  private final JobItem item;
   private final Path data;
   private final Restic restic;
   private final Clones clones;
@@ -26,7 +26,7 @@ final class VolumeBackup {
   private boolean clonable;
   private Optional<Path> clone = Optional.empty();
 
-  VolumeBackup(Item item, Path data, Restic restic, Clones clones, Changes changes, Consumer<String> progress) {
+  VolumeBackup(JobItem item, Path data, Restic restic, Clones clones, Changes changes, Consumer<String> progress) {
     this.item = item;
     this.data = data;
     this.restic = restic;
@@ -45,7 +45,7 @@ final class VolumeBackup {
     if (present.orElse(List.of()).isEmpty()) {
       mounts.require(base, item.handling().mount());
     }
-    pass("backing up ", data, present.isPresent() ? parent(present.get(), warn) : create(warn));
+    runPass("backing up ", data, present.isPresent() ? parent(present.get(), warn) : create(warn));
     clonable = clones.arePossible(data);
   }
 
@@ -65,8 +65,8 @@ final class VolumeBackup {
   /** Checks the repository and picks the parent snapshot. Unchecked, a new snapshot could refer to missing data. */
   private Optional<String> parent(List<String> present, Consumer<String> warn)
       throws IOException, InterruptedException {
-    var result = new Examination(restic, step -> progress.accept(step + " (" + item.volume() + ")"))
-        .of(present, item.handling().read(), true);
+    var result = new RepositoryCheck(restic, step -> progress.accept(step + " (" + item.volume() + ")"))
+        .execute(present, item.handling().read(), true);
     var problem = result.verdict().problem();
     if (!result.usable()) {
       throw new IOException(problem);
@@ -82,11 +82,11 @@ final class VolumeBackup {
     if (live.complete() && changes.list(data, OutputStream.nullOutputStream()) == 0) {
       return;
     }
-    clone = clonable ? clones.of(data) : Optional.empty();
+    clone = clonable ? clones.cloneVolume(data) : Optional.empty();
     if (clone.isEmpty()) {
       // restic skips a file whose timestamps equal those in the parent, but not every write updates them.
       changes.touch(data);
-      pass("backing up the last changes of ", data, Optional.of(live.id()));
+      runPass("backing up the last changes of ", data, Optional.of(live.id()));
       changes.touch(data); // for the next backup, whose parent this snapshot is
     }
   }
@@ -94,7 +94,7 @@ final class VolumeBackup {
   /** Returns the snapshot that shows the volume as it was during the pause. */
   Restic.Snapshot afterPause() throws IOException, InterruptedException {
     if (clone.isPresent()) {
-      pass("backing up a clone of ", clone.get(), Optional.empty());
+      runPass("backing up a clone of ", clone.get(), Optional.empty());
     }
     return snapshots.getLast();
   }
@@ -106,13 +106,13 @@ final class VolumeBackup {
   void keepOnly(Collection<String> good) throws IOException, InterruptedException {
     var attempt = item.handling().attempt();
     var saved = good.isEmpty() || attempt.isEmpty() ? snapshots.stream().map(Restic.Snapshot::id).toList()
-        : restic.of(attempt);
+        : restic.snapshotsOfAttempt(attempt);
     var kept = Stream.of(good, item.handling().kept(), item.handling().elsewhere()).flatMap(Collection::stream)
         .toList();
     restic.forget(saved.stream().filter(id -> kept.stream().noneMatch(id::startsWith)).toList(), false);
   }
 
-  private void pass(String action, Path source, Optional<String> parent) throws IOException, InterruptedException {
+  private void runPass(String action, Path source, Optional<String> parent) throws IOException, InterruptedException {
     var title = action + item.volume();
     progress.accept(title);
     snapshots.add(restic.backup(source, parent, snapshots.isEmpty(), item.handling().attempt(),

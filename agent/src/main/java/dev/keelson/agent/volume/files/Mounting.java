@@ -19,16 +19,16 @@ public record Mounting(Linux linux) {
   private static final AtomicBoolean WARNED_OF_SWAP = new AtomicBoolean();
 
   /** Mounts a tmpfs that is never swapped out, unless one is there already; returns whether it had to. */
-  public boolean memory(Path directory, String options) throws IOException {
+  public boolean ensureTmpfs(Path directory, String options) throws IOException {
     boolean missing = !linux.isMountPoint(directory);
     if (missing) {
       try {
-        linux.mountMemory(directory, options + ",noswap");
+        linux.mountTmpfs(directory, options + ",noswap");
       } catch (LinuxFailure refused) {
-        if (refused.errno() != LinuxFailure.INVALID) {
+        if (refused.errno() != LinuxFailure.EINVAL) {
           throw refused;
         }
-        linux.mountMemory(directory, options);
+        linux.mountTmpfs(directory, options);
         warnOfSwap();
       }
     }
@@ -45,7 +45,7 @@ public record Mounting(Linux linux) {
   }
 
   /** Mounts a hugetlbfs, unless one is there already; returns whether it had to. */
-  public boolean hugePages(Path directory, String options) throws IOException {
+  public boolean ensureHugetlbfs(Path directory, String options) throws IOException {
     boolean missing = !linux.isMountPoint(directory);
     if (missing) {
       linux.mountHugePages(directory, options);
@@ -64,13 +64,13 @@ public record Mounting(Linux linux) {
 
   /** Unmounts everything at and below a path, then deletes it; links are not followed. */
   public void delete(Path top) throws IOException {
-    clear(top);
-    Removal.tree(top);
+    unmountAll(top);
+    Removal.deleteTree(top);
   }
 
   /** Unmounts everything at and below a path, or throws: a mount may contain valuable data. */
-  public void clear(Path top) throws IOException {
-    var mounted = within(top);
+  public void unmountAll(Path top) throws IOException {
+    var mounted = mountsUnder(top);
     var cause = "";
     for (var mount : mounted.reversed()) {
       try {
@@ -83,7 +83,7 @@ public record Mounting(Linux linux) {
         cause = ": " + failed.getMessage(); // harmless if it went away with another mount
       }
     }
-    var left = mounted.isEmpty() ? mounted : within(top);
+    var left = mounted.isEmpty() ? mounted : mountsUnder(top);
     if (!left.isEmpty()) {
       throw new IOException(
           left.getFirst().target() + " is still mounted, so nothing in " + top + " is deleted" + cause);
@@ -94,12 +94,12 @@ public record Mounting(Linux linux) {
    * Returns the directories that are mounted at or below a path, as paths in their own file systems. A remote mount is
    * assumed to be a directory, because its server may not respond.
    */
-  public List<Path> directoriesShownIn(Path top) throws IOException {
-    return within(top).stream().filter(mount -> mount.isRemote() || Files.isDirectory(mount.target()))
+  public List<Path> mountedDirectories(Path top) throws IOException {
+    return mountsUnder(top).stream().filter(mount -> mount.isRemote() || Files.isDirectory(mount.target()))
         .map(Mount::root).toList();
   }
 
-  private List<Mount> within(Path top) throws IOException {
+  private List<Mount> mountsUnder(Path top) throws IOException {
     return linux.mounts().stream().filter(mount -> mount.target().startsWith(top)).toList();
   }
 }

@@ -23,10 +23,10 @@ import java.util.function.ToIntFunction;
  * @param user the uid of the pod's containers, if they all have the same
  */
 public record Ownership(OptionalInt group, OptionalInt user) {
-  private static final int SET_GROUP = 02000;
-  private static final int READING = 0440;
-  private static final int WRITING = 0660;
-  private static final int ENTERING = 0110;
+  private static final int SETGID = 02000;
+  private static final int READ_BITS = 0440;
+  private static final int READ_WRITE_BITS = 0660;
+  private static final int EXECUTE_BITS = 0110;
 
   public static Ownership of(Pod pod) {
     var spec = pod.spec();
@@ -34,11 +34,11 @@ public record Ownership(OptionalInt group, OptionalInt user) {
     return new Ownership(number(context.fsGroup()), user(spec, number(context.runAsUser())));
   }
 
-  private static OptionalInt user(PodSpec spec, OptionalInt usual) {
+  private static OptionalInt user(PodSpec spec, OptionalInt podUser) {
     var users = new HashSet<OptionalInt>();
     for (var container : Containers.withResources(spec)) {
       var own = number(container.securityContext().runAsUser());
-      users.add(own.isPresent() ? own : usual);
+      users.add(own.isPresent() ? own : podUser);
     }
     return users.size() == 1 ? users.iterator().next() : OptionalInt.empty();
   }
@@ -52,36 +52,38 @@ public record Ownership(OptionalInt group, OptionalInt user) {
     return group.isPresent() || user.isPresent();
   }
 
-  /** Like {@link #share}, but honours {@code fsGroupChangePolicy}, because the volume may have millions of files. */
-  public void shareAsAsked(Pod pod, Path top) throws IOException {
+  /**
+   * Like {@link #applyFsGroup}, but honours {@code fsGroupChangePolicy}, because the volume may have millions of files.
+   */
+  public void applyByPolicy(Pod pod, Path top) throws IOException {
     var policy = pod.spec().securityContext().fsGroupChangePolicy();
-    if (!(policy == PodFSGroupChangePolicy.ON_ROOT_MISMATCH && isShared(top.toRealPath()))) {
-      share(top, false);
+    if (!(policy == PodFSGroupChangePolicy.ON_ROOT_MISMATCH && hasFsGroup(top.toRealPath()))) {
+      applyFsGroup(top, false);
     }
   }
 
-  /** Whether the directory itself is as {@link #share} leaves it for writing. */
-  private boolean isShared(Path directory) throws IOException {
-    int access = WRITING | ENTERING | SET_GROUP;
+  /** Whether the directory itself is as {@link #applyFsGroup} leaves it for writing. */
+  private boolean hasFsGroup(Path directory) throws IOException {
+    int access = READ_WRITE_BITS | EXECUTE_BITS | SETGID;
     return group.equals(OptionalInt.of((int) Files.getAttribute(directory, "unix:gid")))
         && (Permissions.of(directory) & access) == access;
   }
 
   private static int access(boolean readOnly) {
-    return readOnly ? READING : WRITING;
+    return readOnly ? READ_BITS : READ_WRITE_BITS;
   }
 
   /**
    * Gives a directory and all that is in it to the group. Links in it are not followed, and mounts are left out.
    * The directory itself comes last, so that work which was interrupted does not look complete.
    */
-  public void share(Path top, boolean readOnly) throws IOException {
+  public void applyFsGroup(Path top, boolean readOnly) throws IOException {
     if (group.isEmpty()) {
       return;
     }
     int id = group.getAsInt();
     ToIntFunction<FileStatus> permissions =
-        file -> file.permissions() | access(readOnly) | (file.isDirectory() ? ENTERING | SET_GROUP : 0);
+        file -> file.permissions() | access(readOnly) | (file.isDirectory() ? EXECUTE_BITS | SETGID : 0);
     try (var opened = OpenDirectory.open(top)) {
       FileTree.walk(opened, (directory, name, file) -> {
         if (file.group() != id || (!file.isLink() && file.permissions() != permissions.applyAsInt(file))) {

@@ -53,7 +53,7 @@ public final class RemoteCalls {
     } catch (TimeoutException overdue) {
       abandon(volume, result);
       throw noResponse();
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       abandon(volume, result);
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while waiting for " + volume);

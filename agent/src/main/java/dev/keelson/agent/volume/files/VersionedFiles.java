@@ -29,7 +29,7 @@ public final class VersionedFiles {
   static final String CURRENT = "..data";
   static final String NEXT = "..data_tmp";
 
-  private static final String OWN_PREFIX = "..";
+  private static final String RESERVED_PREFIX = "..";
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy_MM_dd_HH_mm_ss.SSSSSSSSS").withZone(ZoneOffset.UTC);
 
@@ -44,12 +44,12 @@ public final class VersionedFiles {
 
   /** Whether a relative path begins with a name that is reserved for versions and their links. */
   public static boolean isReserved(Path path) {
-    return path.toString().startsWith(OWN_PREFIX);
+    return path.toString().startsWith(RESERVED_PREFIX);
   }
 
   /** Returns the relative path at which a {@code subPath} finds its file or directory; empty if there is none. */
-  public static Optional<Path> locate(Path directory, Path part) {
-    var path = isReserved(part.normalize()) ? part : Path.of(CURRENT).resolve(part);
+  public static Optional<Path> locate(Path directory, Path subPath) {
+    var path = isReserved(subPath.normalize()) ? subPath : Path.of(CURRENT).resolve(subPath);
     return Optional.of(path).filter(found -> Files.exists(directory.resolve(found)));
   }
 
@@ -62,13 +62,13 @@ public final class VersionedFiles {
 
   /** Replaces the files with these, keyed by normalized relative path. Returns whether anything has changed. */
   public boolean write(SortedMap<String, Content> files, Instant now) throws IOException {
-    boolean changed = !Files.exists(directory.resolve(CURRENT)) || !holds(files);
+    boolean changed = !Files.exists(directory.resolve(CURRENT)) || !hasContents(files);
     if (changed) {
-      replace(files, fresh(now));
+      replace(files, createVersion(now));
     }
     new VisibleFiles(directory).update(files.keySet()); // even if unchanged: an earlier agent may have exited here
     if (changed) {
-      ownership.share(directory, true);
+      ownership.applyFsGroup(directory, true);
     }
     return changed;
   }
@@ -78,18 +78,18 @@ public final class VersionedFiles {
       for (var file : files.entrySet()) {
         write(version.resolve(file.getKey()), file.getValue());
       }
-      ownership.share(version, true);
+      ownership.applyFsGroup(version, true);
       Files.deleteIfExists(directory.resolve(NEXT));
       Files.createSymbolicLink(directory.resolve(NEXT), version.getFileName());
       Files.move(directory.resolve(NEXT), directory.resolve(CURRENT), StandardCopyOption.ATOMIC_MOVE,
           StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException | RuntimeException failed) {
-      Removal.tree(version); // or each retry would leave one behind
+      Removal.deleteTree(version); // or each retry would leave one behind
       throw failed;
     }
   }
 
-  private boolean holds(SortedMap<String, Content> files) throws IOException {
+  private boolean hasContents(SortedMap<String, Content> files) throws IOException {
     var current = directory.resolve(CURRENT);
     for (var file : files.entrySet()) {
       var path = current.resolve(file.getKey());
@@ -104,12 +104,12 @@ public final class VersionedFiles {
     return written.get() == files.size();
   }
 
-  private Path fresh(Instant now) throws IOException {
+  private Path createVersion(Instant now) throws IOException {
     var time = now;
-    var version = directory.resolve(OWN_PREFIX + TIME.format(time));
+    var version = directory.resolve(RESERVED_PREFIX + TIME.format(time));
     while (Files.exists(version, LinkOption.NOFOLLOW_LINKS)) {
       time = time.plusNanos(1);
-      version = directory.resolve(OWN_PREFIX + TIME.format(time));
+      version = directory.resolve(RESERVED_PREFIX + TIME.format(time));
     }
     return Permissions.makeDirectory(version, Permissions.PUBLIC_DIRECTORY);
   }
@@ -134,7 +134,7 @@ public final class VersionedFiles {
     for (var entry : VisibleFiles.list(directory)) {
       var name = directory.relativize(entry);
       if (isReserved(name) && !kept.contains(name)) {
-        Removal.tree(entry);
+        Removal.deleteTree(entry);
       }
     }
   }

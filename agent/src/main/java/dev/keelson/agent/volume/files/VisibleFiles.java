@@ -22,7 +22,7 @@ record VisibleFiles(Path directory) {
   /** Gives each file of the current version a visible name, and removes the names of files that are gone. */
   void update(Collection<String> files) throws IOException {
     for (var file : files) {
-      show(Path.of(file));
+      link(Path.of(file));
     }
     var directories = new ArrayDeque<>(List.of(directory));
     while (!directories.isEmpty()) {
@@ -53,7 +53,7 @@ record VisibleFiles(Path directory) {
   }
 
   /** Links the first part of the path that is not a real directory. */
-  private void show(Path file) throws IOException {
+  private void link(Path file) throws IOException {
     for (int depth = 1; depth <= file.getNameCount(); depth++) {
       var part = file.subpath(0, depth);
       var entry = directory.resolve(part);
@@ -95,19 +95,19 @@ record VisibleFiles(Path directory) {
     Permissions.makeDirectory(directory.resolve(path), Permissions.PUBLIC_DIRECTORY);
     if (Files.isDirectory(current(path))) {
       for (var file : list(current(path))) {
-        show(path.resolve(file.getFileName()));
+        link(path.resolve(file.getFileName()));
       }
     }
   }
 
   private void makeFile(Path path) throws IOException {
-    var made = directory.resolve(VersionedFiles.NEXT);
-    Files.deleteIfExists(made);
+    var temporary = directory.resolve(VersionedFiles.NEXT);
+    Files.deleteIfExists(temporary);
     if (Files.isRegularFile(current(path))) {
-      Files.copy(current(path), made, StandardCopyOption.COPY_ATTRIBUTES);
+      Files.copy(current(path), temporary, StandardCopyOption.COPY_ATTRIBUTES);
     } else {
-      Permissions.set(Files.createFile(made), FILE_MODE);
+      Permissions.set(Files.createFile(temporary), FILE_MODE);
     }
-    Files.move(made, directory.resolve(path), StandardCopyOption.ATOMIC_MOVE);
+    Files.move(temporary, directory.resolve(path), StandardCopyOption.ATOMIC_MOVE);
   }
 }

@@ -20,7 +20,7 @@ record DiskImage(Path file, Path mountPoint, Mounting mounting) {
 
   private static final Logger LOG = LoggerFactory.getLogger(DiskImage.class);
   /** Killing a slow resize2fs would do more harm than waiting for it. */
-  private static final Tools TOOLS = Tools.HERE.withTimeout(Duration.ofHours(6));
+  private static final Tools TOOLS = Tools.HOST.withTimeout(Duration.ofHours(6));
 
   boolean exists() {
     return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS);

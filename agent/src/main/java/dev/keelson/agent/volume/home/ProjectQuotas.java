@@ -48,7 +48,7 @@ record ProjectQuotas(Path volumes, Linux linux, Runner runner) {
     var id = Integer.toString(new SecureRandom().nextInt(ID_MIN, Integer.MAX_VALUE));
     AtomicFile.writePublic(home.resolve(FILE), id);
     Files.createLink(Files.createDirectories(index()).resolve(id), home.resolve(FILE));
-    runner.run("chattr", "-p", id, "+P", home.resolve(Homes.MOUNT).toString());
+    runner.run("chattr", "-p", id, "+P", home.resolve(VolumeHomes.MOUNT).toString());
     set(id, bytes);
   }
 
@@ -84,7 +84,7 @@ record ProjectQuotas(Path volumes, Linux linux, Runner runner) {
     long bytes = 0;
     for (var parent : projects.isEmpty() ? List.<String>of() : List.of("", ".incoming", ".held")) {
       for (var home : OwnedFiles.entries(volumes.resolve(parent))) {
-        var limited = home.resolve(Homes.MOUNT);
+        var limited = home.resolve(VolumeHomes.MOUNT);
         if (Files.isDirectory(limited, LinkOption.NOFOLLOW_LINKS)
             && attribute(home.resolve(FILE), "fileKey").filter(projects::contains).isPresent()) {
           bytes += linux.space(limited).bytesFree(); // within a project, statfs(2) reports its quota

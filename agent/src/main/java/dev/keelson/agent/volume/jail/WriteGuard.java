@@ -69,7 +69,7 @@ public final class WriteGuard {
 
   private static Optional<Exception> syncOrStop(Path destination, Path disk, Runnable stop) {
     try {
-      requireRoom(disk);
+      requireSpace(disk);
       sync(destination);
       return Optional.empty();
     } catch (IOException | InterruptedException failed) {
@@ -79,7 +79,7 @@ public final class WriteGuard {
   }
 
   /** Throws unless the reserve is free. */
-  public static void requireRoom(Path destination) throws IOException {
+  public static void requireSpace(Path destination) throws IOException {
     if (Files.getFileStore(destination).getUsableSpace() < RESERVE_BYTES) {
       throw new IOException("the disk of " + destination + " is too full, as " + (RESERVE_BYTES >> 20)
           + " MiB must remain free; free some space and try again");
@@ -89,7 +89,7 @@ public final class WriteGuard {
   /** Makes everything in the file system of the destination durable. */
   public static void sync(Path destination) throws IOException, InterruptedException {
     try {
-      Tools.HERE.run("sync", "-f", destination.toString());
+      Tools.HOST.run("sync", "-f", destination.toString());
     } catch (ToolFailure failed) {
       throw new IOException("failed to write to the disk (" + failed.getMessage()
           + "); check the disk and the kernel's log, and try again", failed);

@@ -19,14 +19,14 @@ record CleanupPlan(Optional<Transfer> last, String node, boolean isHere) {
     return last.filter(transfer -> transfer.canAbort() || transfer.phase() == Phase.COMMITTED).isPresent();
   }
 
-  Action of(Spare spare, boolean hasHome) {
+  Action actionFor(TransferCopy spare, boolean hasHome) {
     var own = last.filter(transfer -> transfer.id().equals(spare.transfer()));
     return switch (spare.role()) {
       case PARTIAL -> Action.DELETE;
       case INCOMING -> own.isPresent() && !hasSucceeded(own.get()) ? Action.DELETE : Action.SET_ASIDE;
       case HELD -> {
         if (own.isPresent() && hasSucceeded(own.get())) {
-          yield own.get().isMove() && hasLeft() ? Action.DELETE : Action.SET_ASIDE;
+          yield own.get().isMove() && wasMovedAway() ? Action.DELETE : Action.SET_ASIDE;
         }
         yield isHere && !hasHome ? Action.PUT_BACK : Action.SET_ASIDE;
       }
@@ -34,7 +34,7 @@ record CleanupPlan(Optional<Transfer> last, String node, boolean isHere) {
   }
 
   /** Whether the last transfer took the volume from this node, which may have been down at the time. */
-  boolean hasLeft() {
+  boolean wasMovedAway() {
     return !isHere && last.filter(transfer -> hasSucceeded(transfer) && transfer.source().equals(node)
         && !transfer.target().equals(node)).isPresent();
   }

@@ -2,8 +2,8 @@ package dev.keelson.agent.volume.job;
 
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.JobItem;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.orchestrator.volume.data.Transfer.Phase;
 import java.util.HashSet;
@@ -14,17 +14,17 @@ import java.util.regex.Pattern;
 final class JobRules {
   private static final Pattern LABEL = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
   /** The lock of jobs that can read or write a whole volume. No volume has this name. */
-  private static final String DISK = "/";
+  private static final String DISK_LOCK = "/";
 
   private JobRules() {}
 
   /** Rejects malformed jobs. Names must be DNS labels, because they become parts of paths and command lines. */
   static void validate(Job job) {
     requireLabel("job id", job.id());
-    if (job.items().isEmpty() || (isOfTransfer(job) && job.items().size() > 1)) {
+    if (job.items().isEmpty() || (isTransferStep(job) && job.items().size() > 1)) {
       throw new Refusal(Reason.BAD_REQUEST, "a job " + job.kind() + " cannot have " + job.items().size() + " volumes");
     }
-    if (isOfTransfer(job)) {
+    if (isTransferStep(job)) {
       requireLabel("transfer id", job.transfer());
     }
     for (var item : job.items()) {
@@ -36,7 +36,7 @@ final class JobRules {
     if (job.kind() == Job.Kind.RECEIVE && job.peer().token().isEmpty()) {
       throw new Refusal(Reason.BAD_REQUEST, "a job RECEIVE needs a token");
     }
-    if (job.kind() == Job.Kind.EXPAND && !job.items().stream().allMatch(Item::sized)) {
+    if (job.kind() == Job.Kind.EXPAND && !job.items().stream().allMatch(JobItem::sized)) {
       throw new Refusal(Reason.BAD_REQUEST, "only a volume with an enforced size can be expanded");
     }
   }
@@ -51,7 +51,7 @@ final class JobRules {
     }
   }
 
-  static boolean isOfTransfer(Job job) {
+  static boolean isTransferStep(Job job) {
     return !Set.of(Job.Kind.BACKUP, Job.Kind.FORGET, Job.Kind.CHECK, Job.Kind.REHEARSE, Job.Kind.EXPAND)
         .contains(job.kind());
   }
@@ -59,11 +59,11 @@ final class JobRules {
   /** Returns a job's locks. Steps that run while pods are stopped must not wait for the disk or a repository. */
   static Set<String> locks(Job job) {
     if (Set.of(Job.Kind.FORGET, Job.Kind.CHECK, Job.Kind.REHEARSE).contains(job.kind())) {
-      return Set.of(DISK);
+      return Set.of(DISK_LOCK);
     }
-    var names = new HashSet<>(job.items().stream().map(Item::volume).toList());
+    var names = new HashSet<>(job.items().stream().map(JobItem::volume).toList());
     if (Set.of(Job.Kind.BACKUP, Job.Kind.RESTORE, Job.Kind.SEND).contains(job.kind())) {
-      names.add(DISK);
+      names.add(DISK_LOCK);
     }
     return names;
   }

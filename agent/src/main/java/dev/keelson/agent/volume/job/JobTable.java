@@ -9,7 +9,7 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobState;
-import dev.keelson.orchestrator.volume.data.Loss;
+import dev.keelson.orchestrator.volume.data.LostSnapshots;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 final class JobTable {
   private static final Logger LOG = LoggerFactory.getLogger(JobTable.class);
   static final int JOBS_MAX = 256;
-  private static final Duration POLL = Duration.ofSeconds(1);
-  private static final Duration SILENCE_MAX = Duration.ofMinutes(2);
+  private static final Duration POLL_WAIT = Duration.ofSeconds(1);
+  private static final Duration ABANDON_TIMEOUT = Duration.ofMinutes(2);
 
   /** Runs a job, and returns its results. */
   interface Runner {
@@ -77,7 +77,7 @@ final class JobTable {
   /** Starts the job if it is new, and returns its state. A failure is reported once; the next poll retries. */
   JobState poll(Job job) throws InterruptedException {
     var run = findOrStart(job);
-    var _ = run.finished.await(POLL.toMillis(), TimeUnit.MILLISECONDS);
+    var _ = run.finished.await(POLL_WAIT.toMillis(), TimeUnit.MILLISECONDS);
     var state = run.state;
     if (state.state() == JobState.State.FAILED) {
       synchronized (this) {
@@ -102,7 +102,7 @@ final class JobTable {
     run.polled = clock.instant();
     run.thread = Threads.startPlatform("volume job", () -> finish(run, execute(job, run)));
     runs.put(job.id(), run);
-    workers.named("volume job timer").firstAfter(POLL).start(() -> supervise(run));
+    workers.named("volume job timer").firstAfter(POLL_WAIT).start(() -> supervise(run));
     return run;
   }
 
@@ -121,7 +121,7 @@ final class JobTable {
       cause = "the job was cancelled; run the command again";
     } catch (SnapshotLost lost) {
       cause = String.valueOf(lost.getMessage());
-      results = Map.of(Loss.RESULT, RecordJson.write(lost.loss()).toString());
+      results = Map.of(LostSnapshots.RESULT, RecordJson.write(lost.loss()).toString());
     } catch (IOException | Refusal failed) {
       cause = String.valueOf(failed.getMessage());
     } catch (RuntimeException | Error broken) {
@@ -133,10 +133,10 @@ final class JobTable {
   }
 
   private synchronized Next supervise(Run run) {
-    if (clock.instant().isAfter(run.polled.plus(SILENCE_MAX))) {
+    if (clock.instant().isAfter(run.polled.plus(ABANDON_TIMEOUT))) {
       run.cancel();
     }
-    return run.thread == null ? Next.done() : Next.after(POLL);
+    return run.thread == null ? Next.done() : Next.after(POLL_WAIT);
   }
 
   synchronized void cancel(String transfer) {

@@ -82,8 +82,8 @@ final class Receiver {
         "the agent does not expect this stream, perhaps because it has restarted; start the move again");
   }
 
-  void serve(Supplier<Link> accept) throws IOException, InterruptedException {
-    WriteGuard.requireRoom(volumes);
+  void serve(Supplier<PeerConnection> accept) throws IOException, InterruptedException {
+    WriteGuard.requireSpace(volumes);
     var rsync = start();
     try (rsync; var link = accept.get()) {
       relay(rsync, link);
@@ -95,7 +95,7 @@ final class Receiver {
     }
   }
 
-  private void relay(Rsync rsync, Link link) throws InterruptedException {
+  private void relay(Rsync rsync, PeerConnection link) throws InterruptedException {
     try {
       int code = WriteGuard.during(data, volumes, rsync::close, () -> rsync.run(link, _ -> {}));
       if (code != 0 && !rsync.firstError().isEmpty()) {

@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
  * of {@link #run}, after that has returned; the other methods are for any thread.
  */
 final class Rsync implements AutoCloseable {
-  private static final int PIECE_BYTES = 64 << 10;
+  private static final int BUFFER_BYTES = 64 << 10;
   private static final int LINE_MAX = 400;
-  private static final Duration DRAIN_MAX = Duration.ofSeconds(10);
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
   private static final Pattern PROGRESS = Pattern.compile("([\\d.,]+[KMGTP]?) +\\d+% +(\\S+)B/s.*");
 
   private final Process process;
@@ -27,7 +27,7 @@ final class Rsync implements AutoCloseable {
   }
 
   /** Relays until rsync exits, and returns its exit code. Pipes block, so all threads are platform threads. */
-  int run(Link link, Consumer<String> progress) throws InterruptedException {
+  int run(PeerConnection link, Consumer<String> progress) throws InterruptedException {
     Threads.startPlatform("rsync", () -> {
       try (var input = process.getOutputStream()) {
         copy(link.input(), input);
@@ -44,15 +44,15 @@ final class Rsync implements AutoCloseable {
     });
     var reader = Threads.startPlatform("rsync", () -> readMessages(progress));
     int code = process.waitFor();
-    var _ = sender.join(DRAIN_MAX);
+    var _ = sender.join(DRAIN_TIMEOUT);
     reader.join();
     return code;
   }
 
   private static void copy(InputStream from, OutputStream to) throws IOException {
-    var piece = new byte[PIECE_BYTES];
-    for (int read = from.read(piece); read >= 0; read = from.read(piece)) {
-      to.write(piece, 0, read);
+    var buffer = new byte[BUFFER_BYTES];
+    for (int read = from.read(buffer); read >= 0; read = from.read(buffer)) {
+      to.write(buffer, 0, read);
       to.flush();
     }
   }
@@ -62,7 +62,7 @@ final class Rsync implements AutoCloseable {
     try (var messages = process.getErrorStream()) {
       for (int next = messages.read(); next >= 0; next = messages.read()) {
         if (next == '\r' || next == '\n') {
-          note(line.toString().strip(), progress);
+          parseLine(line.toString().strip(), progress);
           line.setLength(0);
         } else if (line.length() < LINE_MAX) {
           line.append(next < ' ' || next > '~' ? '?' : (char) next);
@@ -73,11 +73,11 @@ final class Rsync implements AutoCloseable {
     }
   }
 
-  private void note(String line, Consumer<String> progress) {
+  private void parseLine(String line, Consumer<String> progress) {
     int error = line.indexOf("rsync"); // It can follow an unfinished line of progress.
-    var figures = PROGRESS.matcher(line);
-    if (error < 0 && figures.matches()) {
-      progress.accept("copied " + figures.group(1) + "B at " + figures.group(2) + "B/s");
+    var match = PROGRESS.matcher(line);
+    if (error < 0 && match.matches()) {
+      progress.accept("copied " + match.group(1) + "B at " + match.group(2) + "B/s");
     } else if (firstError.isEmpty() && !line.contains("has vanished")) {
       firstError = line.substring(Math.max(error, 0));
     }

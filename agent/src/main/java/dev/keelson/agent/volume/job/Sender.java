@@ -33,12 +33,12 @@ final class Sender {
   /** Exit codes for files that changed or vanished while they were read. */
   private static final Set<Integer> INCOMPLETE = Set.of(23, 24);
 
-  private final Copies copies;
+  private final VolumeCopies copies;
   private final Jail jail;
   private final long bandwidth;
-  private final Map<Spare, Changes> sinceLivePass = new ConcurrentHashMap<>();
+  private final Map<TransferCopy, Changes> sinceLivePass = new ConcurrentHashMap<>();
 
-  Sender(Copies copies, Jail jail, long bandwidth) {
+  Sender(VolumeCopies copies, Jail jail, long bandwidth) {
     this.copies = copies;
     this.jail = jail;
     this.bandwidth = bandwidth;
@@ -52,41 +52,41 @@ final class Sender {
     forget(item.volume());
     var users = copies.homes().gate().awaitUsers(item.volume(), node::activePods);
     var changes = Changes.begin(data, users.stream().map(node::cgroup).toList());
-    pass(job, List.of(source(data)), progress, TIMEOUT, "--delete", "--ignore-times");
-    sinceLivePass.put(Spare.of(job, Spare.Role.HELD), changes);
+    runRsync(job, List.of(source(data)), progress, TIMEOUT, "--delete", "--ignore-times");
+    sinceLivePass.put(TransferCopy.of(job, TransferCopy.Role.HELD), changes);
   }
 
   /** Copies the sealed data. */
   void sendLast(Job job, Consumer<String> progress) throws IOException, InterruptedException {
-    var held = Spare.of(job, Spare.Role.HELD);
+    var held = TransferCopy.of(job, TransferCopy.Role.HELD);
     var data = copies.homes().open(copies.path(held), job.items().getFirst().sized());
     // In a partial copy, so that it is cleaned up after a kill.
-    var scratch = Files.createDirectories(copies.path(held.as(Spare.Role.PARTIAL)));
+    var scratch = Files.createDirectories(copies.path(held.withRole(TransferCopy.Role.PARTIAL)));
     try {
       sendChanges(job, data, scratch.resolve("changed"), progress);
-    } catch (NoRoom _) {
+    } catch (TargetFull _) {
       // rsync writes a file beside its old version. Doing so in place would corrupt former hard links.
-      pass(job, List.of(source(Files.createDirectories(scratch.resolve("empty")))), progress, TIMEOUT, "--delete");
-      pass(job, List.of(source(data)), progress, TIMEOUT);
+      runRsync(job, List.of(source(Files.createDirectories(scratch.resolve("empty")))), progress, TIMEOUT, "--delete");
+      runRsync(job, List.of(source(data)), progress, TIMEOUT);
     }
   }
 
   /** Sends the files known to have changed, or else compares checksums: size and mtime miss some writes. */
   private void sendChanges(Job job, Path data, Path list, Consumer<String> progress)
       throws IOException, InterruptedException {
-    var changes = sinceLivePass.get(Spare.of(job, Spare.Role.HELD));
+    var changes = sinceLivePass.get(TransferCopy.of(job, TransferCopy.Role.HELD));
     if (changes == null) {
-      pass(job, List.of(source(data)), progress, CHECKSUM_TIMEOUT, "--delete", "--checksum");
+      runRsync(job, List.of(source(data)), progress, CHECKSUM_TIMEOUT, "--delete", "--checksum");
       return;
     }
     try (var names = new DottedNames(new BufferedOutputStream(Files.newOutputStream(list)))) {
       changes.list(data, names);
     }
     if (Files.size(list) > 0) {
-      pass(job, List.of(source(data), new Bind(list, "/changed", false)), progress, TIMEOUT,
+      runRsync(job, List.of(source(data), new Bind(list, "/changed", false)), progress, TIMEOUT,
           "--ignore-times", "--force", "--from0", "--files-from=/changed");
     }
-    pass(job, List.of(source(data)), progress, TIMEOUT, "--delete");
+    runRsync(job, List.of(source(data)), progress, TIMEOUT, "--delete");
   }
 
   void forget(String volume) {
@@ -97,7 +97,7 @@ final class Sender {
     return new Bind(data, "/data", false);
   }
 
-  private void pass(Job job, List<Bind> sources, Consumer<String> progress, String... options)
+  private void runRsync(Job job, List<Bind> sources, Consumer<String> progress, String... options)
       throws IOException, InterruptedException {
     var binds = new ArrayList<>(sources);
     binds.add(new Bind(Jail.find("rsync"), "/program/rsync", false));
@@ -118,15 +118,15 @@ final class Sender {
     copies.node().connect(job.peer(), job.transfer()).close();
     var failure = "failed to copy the volume to node " + job.peer().node() + " (" + error + "); ";
     throw error.contains("No space left") || error.contains("quota exceeded")
-        ? new NoRoom(failure + "expand the claim or free space there, and start the move again")
+        ? new TargetFull(failure + "expand the claim or free space there, and start the move again")
         : new IOException(failure + "fix the cause, and start the move again");
   }
 
   /** The target's copy has reached its size limit. */
-  private static final class NoRoom extends IOException {
+  private static final class TargetFull extends IOException {
     private static final long serialVersionUID = 1;
 
-    NoRoom(String message) {
+    TargetFull(String message) {
       super(message);
     }
   }

@@ -2,7 +2,7 @@ package dev.keelson.agent.volume.job;
 
 import dev.keelson.agent.volume.KeyedLocks;
 import dev.keelson.agent.volume.backup.Backups;
-import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.agent.volume.home.VolumeHomes;
 import dev.keelson.agent.volume.jail.Jail;
 import dev.keelson.base.time.Backoff;
 import dev.keelson.base.worker.Next;
@@ -37,32 +37,32 @@ import org.slf4j.LoggerFactory;
  */
 public final class VolumeJobs implements VolumeService, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeJobs.class);
-  private static final Duration API_PAUSE = Duration.ofMillis(500);
+  private static final Duration API_RETRY_DELAY = Duration.ofMillis(500);
 
-  private final Surroundings node;
+  private final JobContext node;
   private final Backups backups;
-  private final Copies copies;
-  private final TransferWork transfers;
-  private final Stock stock;
+  private final VolumeCopies copies;
+  private final TransferRunner transfers;
+  private final CopyInventory copyInventory;
   private final KeyedLocks<String> locks = new KeyedLocks<>();
   private final JobTable table;
   private final WorkQueue<String> cleanups;
   private final Worker cleaner;
 
-  private VolumeJobs(Surroundings node, Homes homes, Backups backups, long bandwidth, InstantSource clock) {
+  private VolumeJobs(JobContext node, VolumeHomes homes, Backups backups, long bandwidth, InstantSource clock) {
     this.node = node;
     this.backups = backups;
-    this.copies = new Copies(homes, node);
-    this.transfers = new TransferWork(copies, new Jail(homes.directory()), backups, bandwidth);
-    this.stock = new Stock(copies, clock);
+    this.copies = new VolumeCopies(homes, node);
+    this.transfers = new TransferRunner(copies, new Jail(homes.directory()), backups, bandwidth);
+    this.copyInventory = new CopyInventory(copies, clock);
     this.table = new JobTable(this::run, clock, Workers.SYSTEM);
-    this.cleanups = new WorkQueue<>(clock, Backoff.USUAL);
+    this.cleanups = new WorkQueue<>(clock, Backoff.DEFAULT);
     this.cleaner = Workers.SYSTEM.named("volume cleanup").dieOnFailure().build(this::cleanUpNext);
   }
 
   /** Starts the cleanup worker; the pods must be known. {@code bandwidth} is in bytes per second, 0 for no limit. */
-  public static VolumeJobs start(Surroundings node, Homes homes, Backups backups, long bandwidth, InstantSource clock)
-      throws IOException {
+  public static VolumeJobs start(JobContext node, VolumeHomes homes, Backups backups, long bandwidth,
+      InstantSource clock) throws IOException {
     var jobs = new VolumeJobs(node, homes, backups, bandwidth, clock);
     jobs.copies.spares().forEach(spare -> jobs.cleanups.add(spare.volume()));
     jobs.copies.movedTo().keySet().forEach(jobs.cleanups::add);
@@ -73,7 +73,7 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
   /** The listener for all PersistentVolumes. */
   public void volumeChanged(Optional<PersistentVolume> before, Optional<PersistentVolume> after) {
     after.or(() -> before).filter(volume -> JobRules.isLabel(volume.name())).ifPresent(volume -> {
-      stock.setSized(volume.name(), after.isPresent() && LocalStorage.isSized(volume));
+      copyInventory.setSized(volume.name(), after.isPresent() && LocalStorage.isSized(volume));
       if (after.flatMap(Transfer::of).or(() -> before.flatMap(Transfer::of)).isPresent() && !plan(after).mustWait()) {
         cleanups.add(volume.name());
       }
@@ -88,11 +88,12 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
 
   @Override
   public Inventory inventory() throws IOException, InterruptedException {
-    return stock.inventory();
+    return copyInventory.inventory();
   }
 
   @Override
-  public void receive(String transfer, String token, Supplier<Link> accept) throws IOException, InterruptedException {
+  public void receive(String transfer, String token, Supplier<PeerConnection> accept) throws IOException,
+      InterruptedException {
     transfers.receiver(transfer, token).orElseThrow(Receiver::unexpected).serve(accept);
   }
 
@@ -138,7 +139,7 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
 
   /** Waits for the API, so that the loss of one server does not fail a transfer. */
   private Optional<PersistentVolume> read(String volume) throws InterruptedException {
-    return Wait.forever().every(API_PAUSE).retrying(VolumeJobs::isTransient, () -> node.volume(volume));
+    return Wait.forever().every(API_RETRY_DELAY).retrying(VolumeJobs::isTransient, () -> node.volume(volume));
   }
 
   private static boolean isTransient(Exception failed) {
@@ -186,7 +187,7 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
     var plan = plan(read(volume));
     if (!plan.mustWait()) {
       plan.last().ifPresent(transfer -> table.cancel(transfer.id()));
-      if (hasSpares(volume) || plan.hasLeft() || plan.last().filter(last -> !last.isFinished()).isPresent()) {
+      if (hasSpares(volume) || plan.wasMovedAway() || plan.last().filter(last -> !last.isFinished()).isPresent()) {
         cleanUp(volume);
       }
     }

@@ -14,5 +14,5 @@ public interface VolumeService {
   Inventory inventory() throws IOException, InterruptedException;
 
   /** Serves a stream until it ends. Calls {@code accept} only if the token is that of the transfer. */
-  void receive(String transfer, String token, Supplier<Link> accept) throws IOException, InterruptedException;
+  void receive(String transfer, String token, Supplier<PeerConnection> accept) throws IOException, InterruptedException;
 }

@@ -1,6 +1,6 @@
 package dev.keelson.agent.volume.local;
 
-import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.agent.volume.home.VolumeHomes;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeMode;
@@ -44,7 +44,7 @@ final class LocalVolume {
   }
 
   /** Whether a claim says that it waits for a volume on this node. Its author can write these annotations too. */
-  static boolean isWanted(PersistentVolumeClaim claim, String node) {
+  static boolean awaitsVolume(PersistentVolumeClaim claim, String node) {
     return claim.annotation(VolumeAnnotations.PROVISIONER).equals(PROVISIONER)
         && VolumeClaims.selectedNode(claim).equals(node)
         && claim.spec().volumeName().isEmpty()
@@ -52,7 +52,7 @@ final class LocalVolume {
   }
 
   /** Returns why no volume can be created for a claim of this class; empty if one can. */
-  static Optional<String> obstacle(PersistentVolumeClaim claim, StorageClass storageClass) {
+  static Optional<String> unsupportedReason(PersistentVolumeClaim claim, StorageClass storageClass) {
     var name = storageClass.name();
     var provisioner = storageClass.provisioner();
     var spec = claim.spec();
@@ -96,7 +96,7 @@ final class LocalVolume {
         .setPersistentVolumeReclaimPolicyText(reclaim).setVolumeMode(PersistentVolumeMode.FILESYSTEM)
         .setAccessModes(claim.spec().accessModes());
     spec.editCapacity().texts().put("storage", claim.spec().resources().requests().texts().getOrZero("storage"));
-    PersistentVolumes.locate(volume, node, Homes.data(home, sized).toString());
+    PersistentVolumes.setLocation(volume, node, VolumeHomes.data(home, sized).toString());
     spec.editClaimRef().setApiVersion("v1").setKind("PersistentVolumeClaim")
         .setNamespace(claim.namespace()).setName(claim.name()).setUid(claim.uid());
     return volume;

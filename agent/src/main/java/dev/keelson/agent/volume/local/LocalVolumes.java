@@ -1,7 +1,7 @@
 package dev.keelson.agent.volume.local;
 
 import dev.keelson.agent.linux.tool.ToolFailure;
-import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.agent.volume.home.VolumeHomes;
 import dev.keelson.base.time.Backoff;
 import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Worker;
@@ -44,17 +44,17 @@ public final class LocalVolumes implements AutoCloseable {
   /** Deleting a volume with millions of files takes minutes, and other claims must not wait for that. */
   private static final int WORKERS = 4;
 
-  private static final Duration ROOM_PERIOD = Duration.ofSeconds(10);
+  private static final Duration CAPACITY_PERIOD = Duration.ofSeconds(10);
 
   private final Provisioner provisioner;
-  private final Task roomReport;
-  private final WorkQueue<Task> due;
+  private final Task capacityReport;
+  private final WorkQueue<Task> workQueue;
   private final TypedInformer<PersistentVolumeClaim> claims;
   private final TypedInformer<PersistentVolume> volumes;
   private final List<Worker> workers;
 
   /** Volumes that a user has deleted, until it is known whether their data must be deleted too. */
-  private final Map<ObjectKey, PersistentVolume> gone = new ConcurrentHashMap<>();
+  private final Map<ObjectKey, PersistentVolume> deleted = new ConcurrentHashMap<>();
 
   private record Task(ObjectType<?> type, ObjectKey key) {}
 
@@ -63,22 +63,22 @@ public final class LocalVolumes implements AutoCloseable {
 
   LocalVolumes(ApiClient reader, Provisioner provisioner, InstantSource clock, RandomGenerator random) {
     this.provisioner = provisioner;
-    due = new WorkQueue<>(clock, Backoff.USUAL);
-    due.add(new Task(StorageClass.TYPE, ObjectKey.of(LocalVolume.CLASS)));
-    roomReport = new Task(Node.TYPE, ObjectKey.of(provisioner.node()));
-    due.add(roomReport);
-    claims = follow(reader, PersistentVolumeClaim.TYPE, random);
-    volumes = follow(reader, PersistentVolume.TYPE, random);
+    workQueue = new WorkQueue<>(clock, Backoff.DEFAULT);
+    workQueue.add(new Task(StorageClass.TYPE, ObjectKey.of(LocalVolume.CLASS)));
+    capacityReport = new Task(Node.TYPE, ObjectKey.of(provisioner.node()));
+    workQueue.add(capacityReport);
+    claims = watch(reader, PersistentVolumeClaim.TYPE, random);
+    volumes = watch(reader, PersistentVolume.TYPE, random);
     workers = Stream.generate(() -> Workers.SYSTEM.named("local-volumes").start(this::runNext)).limit(WORKERS).toList();
   }
 
-  private <T extends ApiObject> TypedInformer<T> follow(ApiClient reader, ObjectType<T> type, RandomGenerator random) {
+  private <T extends ApiObject> TypedInformer<T> watch(ApiClient reader, ObjectType<T> type, RandomGenerator random) {
     var informer = TypedInformer.start(reader, type, Selection.ALL, random);
     informer.listen((before, after) -> {
       if (after.isEmpty() && before.orElse(null) instanceof PersistentVolume volume) {
-        gone.put(ObjectKey.of(volume), volume);
+        deleted.put(ObjectKey.of(volume), volume);
       }
-      after.or(() -> before).ifPresent(object -> due.add(new Task(type, ObjectKey.of(object))));
+      after.or(() -> before).ifPresent(object -> workQueue.add(new Task(type, ObjectKey.of(object))));
     });
     return informer;
   }
@@ -90,9 +90,9 @@ public final class LocalVolumes implements AutoCloseable {
    * @param node a client that creates volumes with the node's own permissions
    * @param random must be thread-safe
    */
-  public static LocalVolumes start(ApiClient reader, ApiClient node, Homes homes, Host host, EventRecorder events,
+  public static LocalVolumes start(ApiClient reader, ApiClient node, VolumeHomes homes, Host host, EventRecorder events,
       InstantSource clock, RandomGenerator random) {
-    var room = new NodeRoom(node, host.object(), homes);
+    var room = new CapacityPublisher(node, host.object(), homes);
     return new LocalVolumes(reader, new Provisioner(node, reader, host.name(), homes, room, events), clock, random);
   }
 
@@ -102,7 +102,7 @@ public final class LocalVolumes implements AutoCloseable {
   }
 
   private Next runNext() throws InterruptedException {
-    var task = due.take();
+    var task = workQueue.take();
     if (task.isEmpty()) {
       return Next.done();
     }
@@ -110,44 +110,44 @@ public final class LocalVolumes implements AutoCloseable {
     return Next.now();
   }
 
-  private void reportRoom() throws InterruptedException {
+  private void reportCapacity() throws InterruptedException {
     try {
       provisioner.room().publish();
     } catch (IOException | RuntimeException failed) {
       LOG.debug("Failed to publish the room for volumes; will retry: {}", failed.toString());
     }
-    due.addAfter(roomReport, ROOM_PERIOD);
+    workQueue.addAfter(capacityReport, CAPACITY_PERIOD);
   }
 
   private void run(Task task) throws InterruptedException {
     try {
-      if (task.equals(roomReport)) {
-        reportRoom();
+      if (task.equals(capacityReport)) {
+        reportCapacity();
       } else if (task.type().equals(StorageClass.TYPE)) {
-        provisioner.offer();
+        provisioner.ensureStorageClass();
         provisioner.deleteAbandoned();
       } else if (task.type().equals(PersistentVolume.TYPE)) {
-        var volume = volumes.lister().get(task.key()).or(() -> Optional.ofNullable(gone.get(task.key())));
+        var volume = volumes.lister().get(task.key()).or(() -> Optional.ofNullable(deleted.get(task.key())));
         if (volume.isPresent()) {
           provisioner.delete(volume.get());
-          gone.remove(task.key(), volume.get());
+          deleted.remove(task.key(), volume.get());
         }
       } else {
         var claim = claims.lister().get(task.key());
         if (claim.isPresent()) {
-          provisioner.make(claim.get());
+          provisioner.provision(claim.get());
         }
       }
-      due.forget(task);
+      workQueue.forget(task);
     } catch (IOException | RuntimeException | Error failed) {
-      due.addAfterFailure(task);
+      workQueue.addAfterFailure(task);
       boolean readable = failed instanceof Refusal || failed instanceof ToolFailure
           || failed.getClass() == IOException.class;
       report(task, readable ? String.valueOf(failed.getMessage()) : failed.toString());
     } finally {
-      due.done(task);
-      if (!task.equals(roomReport)) {
-        due.add(roomReport);
+      workQueue.done(task);
+      if (!task.equals(capacityReport)) {
+        workQueue.add(capacityReport);
       }
     }
   }
@@ -165,7 +165,7 @@ public final class LocalVolumes implements AutoCloseable {
 
   @Override
   public void close() {
-    due.close();
+    workQueue.close();
     workers.forEach(Worker::cancel);
     claims.close();
     volumes.close();

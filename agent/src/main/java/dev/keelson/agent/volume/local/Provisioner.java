@@ -1,7 +1,7 @@
 package dev.keelson.agent.volume.local;
 
 import dev.keelson.agent.linux.OwnedFiles;
-import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.agent.volume.home.VolumeHomes;
 import dev.keelson.base.file.FileSync;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
@@ -26,23 +26,24 @@ import java.util.Optional;
  *
  * @param reader a client that can list volumes
  */
-record Provisioner(ApiClient client, ApiClient reader, String node, Homes homes, NodeRoom room, EventRecorder events) {
+record Provisioner(ApiClient client, ApiClient reader, String node, VolumeHomes homes, CapacityPublisher room,
+    EventRecorder events) {
   /** With this status code or a higher one, the request may have succeeded all the same. */
   private static final int SERVER_ERRORS = 500;
   /** The directory with an empty file for each sized home whose PersistentVolume may not have been created. */
   private static final String PENDING = ".pending";
 
   /** Creates the storage class unless it exists, and makes it the default unless there is one. */
-  void offer() {
+  void ensureStorageClass() {
     var classes = client.list(StorageClass.TYPE, Selection.ALL);
     if (classes.stream().noneMatch(LocalVolume::isOwnClass)) {
-      boolean usual = classes.stream().noneMatch(LocalVolume::isDefaultClass);
-      client.createIfAbsent(StorageClass.TYPE, "", LocalVolume.storageClass(usual));
+      boolean isDefault = classes.stream().noneMatch(LocalVolume::isDefaultClass);
+      client.createIfAbsent(StorageClass.TYPE, "", LocalVolume.storageClass(isDefault));
     }
   }
 
-  void make(PersistentVolumeClaim claim) throws IOException, InterruptedException {
-    if (!LocalVolume.isWanted(claim, node)) {
+  void provision(PersistentVolumeClaim claim) throws IOException, InterruptedException {
+    if (!LocalVolume.awaitsVolume(claim, node)) {
       return;
     }
     var className = VolumeClaims.storageClass(claim);
@@ -51,7 +52,7 @@ record Provisioner(ApiClient client, ApiClient reader, String node, Homes homes,
       return;
     }
     var storageClass = client.get(StorageClass.TYPE, ObjectKey.of(className));
-    var obstacle = LocalVolume.obstacle(claim, storageClass);
+    var obstacle = LocalVolume.unsupportedReason(claim, storageClass);
     if (obstacle.isPresent()) {
       events.record(claim, EventType.WARNING, "ProvisioningFailed", obstacle.get());
     } else if (LocalStorage.isSized(storageClass)
@@ -118,7 +119,7 @@ record Provisioner(ApiClient client, ApiClient reader, String node, Homes homes,
         && Transfer.running(volume).isEmpty()) {
       var key = ObjectKey.of(volume);
       homes.delete(homes.home(key.name()));
-      client.deleteIfThere(PersistentVolume.TYPE, key, Deletion.usual().ifUid(volume.uid()));
+      client.deleteIfExists(PersistentVolume.TYPE, key, Deletion.defaults().ifUid(volume.uid()));
     }
   }
 }

@@ -218,8 +218,8 @@ final class DevicePluginsTest {
         + " Requested: 2, Available: 1, which is unexpected"),
         admission.refusal(Pod.TYPE.views(running), Pod.of(pod("r", 2))));
     var node = Yaml.object("status: {allocatable: {cpu: 1, example.com/gpu: 0}}");
-    assertEquals(Yaml.object("status: {allocatable: {cpu: 1}}"), admission.remainder(Node.of(node), Pod.of(pod("r", 1)))
-        .json());
+    assertEquals(Yaml.object("status: {allocatable: {cpu: 1}}"),
+        admission.withoutPluginResources(Node.of(node), Pod.of(pod("r", 1))).json());
 
     plugin.close();
     awaitCount(3, 0);
@@ -316,7 +316,8 @@ final class DevicePluginsTest {
     allocations.nodeChanged(Node.of(Yaml.object("status: {capacity: {example.com/gpu: '1'}}")));
     assertTrue(failure(pod("p", 1)).startsWith("waits: "));
     var node = Yaml.object("status: {capacity: {example.com/gpu: '0'}, allocatable: {example.com/gpu: '0'}}");
-    assertEquals(node, new DeviceAdmission(allocations).remainder(Node.of(node), Pod.of(pod("q", 1))).json());
+    assertEquals(node, new DeviceAdmission(allocations).withoutPluginResources(Node.of(node), Pod.of(pod("q", 1)))
+        .json());
     allocations.nodeChanged(Node.of(node));
     assertEquals(Map.of(GPU, new DeviceCount(0, 0)), plugins.counts());
 

@@ -18,7 +18,7 @@ final class WatchdogTest {
     var released = new CompletableFuture<Void>();
     try (var watchdog = Watchdog.start(Optional.of(Duration.ofMillis(40)), messages::release)) {
       assertTrue(messages.tryAcquire(3, 60, TimeUnit.SECONDS));
-      watchdog.watch(() -> {
+      watchdog.setCheck(() -> {
         entered.complete(null);
         released.join();
       });

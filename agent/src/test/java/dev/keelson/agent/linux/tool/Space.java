@@ -42,23 +42,23 @@ public record Space(String name) {
    * pattern is replaced by one that the program refuses.
    */
   public Tools toolsThatRefuse(String pattern) {
-    return tools().behind("sh", "-c", "sed -E \"s/$0/unsupported/\" | \"$@\"", pattern);
+    return tools().wrappedBy("sh", "-c", "sed -E \"s/$0/unsupported/\" | \"$@\"", pattern);
   }
 
   /** The same with one program missing while the file exists. */
   public Tools toolsWithout(String program, Path flag) {
-    return tools().behind("sh", "-c", "if [ -e \"$0\" ] && [ \"$5\" = " + program + " ]; then exit 127; fi; \"$@\"",
+    return tools().wrappedBy("sh", "-c", "if [ -e \"$0\" ] && [ \"$5\" = " + program + " ]; then exit 127; fi; \"$@\"",
         flag.toString());
   }
 
   /** The same with the programs of this directory first in the path. */
   public Tools toolsWithPrograms(Path directory) {
-    return tools().behind("env", "PATH=" + directory + ":" + System.getenv("PATH"));
+    return tools().wrappedBy("env", "PATH=" + directory + ":" + System.getenv("PATH"));
   }
 
   /** The same with a directory of its own for the sockets of wireguard-go, which are named after the device. */
   public Tools toolsWithOwnWireGuard(Path sockets) {
-    return tools().behind("unshare", "--mount", "sh", "-c",
+    return tools().wrappedBy("unshare", "--mount", "sh", "-c",
         "mkdir -p \"$0\" /run/wireguard && mount --bind \"$0\" /run/wireguard && exec \"$@\"", sockets.toString());
   }
 

@@ -124,7 +124,7 @@ public final class TestNetwork implements AutoCloseable {
 
   private Space space(String name) throws Exception {
     var space = new Space(prefix + name);
-    Tools.HERE.run("ip", "netns", "add", space.name());
+    Tools.HOST.run("ip", "netns", "add", space.name());
     spaces.put(name, space);
     ip(space, "link set lo up");
     return space;
@@ -138,7 +138,7 @@ public final class TestNetwork implements AutoCloseable {
   }
 
   private static void ip(Space space, String... commands) throws Exception {
-    Tools.HERE.feed(String.join("\n", commands) + "\n", "ip", "-netns", space.name(), "-batch", "-");
+    Tools.HOST.runWithInput(String.join("\n", commands) + "\n", "ip", "-netns", space.name(), "-batch", "-");
   }
 
   @Override
@@ -146,7 +146,7 @@ public final class TestNetwork implements AutoCloseable {
     var left = new ArrayList<String>();
     for (var space : List.copyOf(spaces.values()).reversed()) {
       try {
-        Tools.HERE.run("ip", "netns", "del", space.name());
+        Tools.HOST.run("ip", "netns", "del", space.name());
       } catch (ToolFailure failed) {
         left.add(failed.getMessage());
       } catch (InterruptedException ending) {

@@ -16,7 +16,7 @@ import dev.keelson.agent.network.proxy.ProxySettings;
 import dev.keelson.agent.network.proxy.SampleCluster;
 import dev.keelson.agent.network.proxy.SampleProxy;
 import dev.keelson.agent.network.proxy.ServiceProxy;
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.base.worker.Wait;
@@ -82,7 +82,8 @@ class BalancerAddressesTest {
 
   private static Optional<String> owner(String address, ObjectNode service, List<ObjectNode> slices,
       Set<String> alive) {
-    return Shares.line(address, Service.of(service), EndpointSlice.TYPE.views(slices), alive).stream().findFirst();
+    return AddressAssignment.succession(address, Service.of(service), EndpointSlice.TYPE.views(slices), alive).stream()
+        .findFirst();
   }
 
   @Test
@@ -117,8 +118,8 @@ class BalancerAddressesTest {
     assertEquals("b",
         owner("10.0.0.1", service("Local"), List.of(ending, slice), Set.of("a", "b")).orElseThrow());
     assertTrue(owner("10.0.0.1", service("Local"), List.of(), Set.of("a")).isEmpty());
-    assertEquals(List.of("fd99::200"), Shares.addresses(Service.of(service("Cluster"))));
-    assertEquals(List.of(), Shares.addresses(Service.of(SampleCluster.read("""
+    assertEquals(List.of("fd99::200"), AddressAssignment.addresses(Service.of(service("Cluster"))));
+    assertEquals(List.of(), AddressAssignment.addresses(Service.of(SampleCluster.read("""
         {spec: {type: 'LoadBalancer'}, status: {loadBalancer: {ingress: [{ip: '10.0.0.1'}]}}}"""))), "another's");
   }
 
@@ -131,12 +132,12 @@ class BalancerAddressesTest {
     var reports = new SampleReporter();
     var announced = new CompletableFuture<Integer>();
     start(BalancerAddresses.start(new BalancerSettings("m1", "10.99.0.1", network.machine(1).tools()),
-        start(ServiceBook.start(api, new Random(1))),
+        start(ServiceCache.start(api, new Random(1))),
         start(TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1))),
         completedFuture(null), (device, _) -> announced.complete(device), () -> Instant.EPOCH, reports.reporter()));
     assertTrue(reports.nextEvent().startsWith("Warning FailedToAnnounce Service default/odd: "));
     announced.get();
-    assertEquals(Set.of("fd99::200"), new Device(network.machine(1).tools()).present());
+    assertEquals(Set.of("fd99::200"), new BalancerDevice(network.machine(1).tools()).addresses());
     List.of("odd", "web").forEach(name -> api.remove(SERVICES, new ObjectKey("default", name)));
     network.machine(1).tools().run("timeout", "60", "sh", "-c",
         "while { nft list tables; ip link; } | grep -E 'keelson-(lb|balancers)'; do sleep 0.05; done");
@@ -150,7 +151,7 @@ class BalancerAddressesTest {
     var reports = new SampleReporter();
     var tools = network.machine(1).toolsWithout("sysctl", flag);
     start(BalancerAddresses.start(new BalancerSettings("m1", "10.99.0.1", tools),
-        start(ServiceBook.start(api, new Random(1))),
+        start(ServiceCache.start(api, new Random(1))),
         start(TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1))),
         completedFuture(null), (_, _) -> { }, () -> Instant.EPOCH, reports.reporter()));
     var event = reports.nextEvent();
@@ -171,7 +172,7 @@ class BalancerAddressesTest {
       network.machine(i).tools().run("ip", "route", "replace", "default", "via", "10.99.0.3");
     }
     var nodes = start(TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1)));
-    var services = start(ServiceBook.start(api, new Random(1)));
+    var services = start(ServiceCache.start(api, new Random(1)));
     var announcers = new ArrayList<BalancerAddresses>();
     for (int i = 1; i <= 2; i++) {
       var machine = network.machine(i);
@@ -209,19 +210,19 @@ class BalancerAddressesTest {
 
   /** A stopped agent could not give the address back when the owner returns. */
   private void stopStandIn(String address, int owner, BalancerAddresses successor) throws Exception {
-    var successorsDevice = new Device(network.machine(3 - owner).tools());
-    POLL.until(() -> successor.probedHolder(address).isPresent() && successorsDevice.present().isEmpty());
+    var successorsDevice = new BalancerDevice(network.machine(3 - owner).tools());
+    POLL.until(() -> successor.probedHolder(address).isPresent() && successorsDevice.addresses().isEmpty());
     network.machine(owner).tools().run("tc", "qdisc", "add", "dev", "eth0", "root", "pfifo", "limit", "0");
     awaitKnown(address, 3 - owner);
     successor.close();
-    assertEquals(Set.of(), successorsDevice.present());
+    assertEquals(Set.of(), successorsDevice.addresses());
   }
 
   /** The owner's node stays Ready and notices nothing, so only its successor's probes can move the address. */
   private void pullCableAndPlugItIn(String address, int owner, BalancerAddresses successor) throws Exception {
     POLL.until(() -> successor.probedHolder(address).isPresent());
-    var successorsDevice = new Device(network.machine(3 - owner).tools());
-    assertEquals(Set.of(), successorsDevice.present());
+    var successorsDevice = new BalancerDevice(network.machine(3 - owner).tools());
+    assertEquals(Set.of(), successorsDevice.addresses());
     var tools = network.machine(owner).tools();
     long start = System.nanoTime();
     tools.run("tc", "qdisc", "add", "dev", "eth0", "root", "pfifo", "limit", "0");
@@ -229,7 +230,7 @@ class BalancerAddressesTest {
     System.out.printf("%s moved %d ms after its node was cut off%n", address, (System.nanoTime() - start) / 1_000_000);
 
     tools.run("tc", "qdisc", "del", "dev", "eth0", "root");
-    POLL.until(() -> successorsDevice.present().isEmpty());
+    POLL.until(() -> successorsDevice.addresses().isEmpty());
     awaitKnown(address, owner);
   }
 

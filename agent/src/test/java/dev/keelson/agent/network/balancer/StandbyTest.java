@@ -40,14 +40,14 @@ class StandbyTest {
     probes.chars().forEach(probe -> {
       standby.setOwnerUnreachable(probe == 'u');
       if (probe != 'x') {
-        standby.asked();
+        standby.probeSent();
       }
       if (probe == 'v') {
-        standby.vouched("o");
+        standby.onVouch("o");
       } else if (".xdu".indexOf(probe) < 0) {
-        standby.replied(Character.toString(probe));
+        standby.onReply(Character.toString(probe));
       }
-      standby.judge(place, "q", probe == 'd' && standby.dependsOnHearing(place));
+      standby.evaluate(place, "q", probe == 'd' && standby.needsIsolationCheck(place));
       states.append(standby.isActive() ? 'A' : '-');
     });
     assertEquals(expected, states.toString(), what);
@@ -56,16 +56,16 @@ class StandbyTest {
   @Test
   void a_node_that_stands_in_probes_quickly_only_while_it_has_a_rival() {
     var standby = new Standby();
-    standby.replied("o");
+    standby.onReply("o");
     for (int i = 0; i <= Standby.MISSES; i++) {
-      standby.asked();
-      standby.judge(1, "q", false);
+      standby.probeSent();
+      standby.evaluate(1, "q", false);
     }
     assertTrue(standby.isActive());
     assertFalse(standby.isSuspicious());
 
-    standby.replied("r");
-    standby.judge(1, "q", false);
+    standby.onReply("r");
+    standby.evaluate(1, "q", false);
     assertTrue(standby.isActive() && standby.isSuspicious());
   }
 }

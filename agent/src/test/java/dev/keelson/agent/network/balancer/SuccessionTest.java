@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.agent.linux.tool.TestNetwork;
 import dev.keelson.agent.network.proxy.SampleCluster;
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.base.worker.Wait;
@@ -61,14 +61,14 @@ class SuccessionTest {
     IntStream.rangeClosed(1, 3).forEach(i -> api.put(NODES, SampleCluster.read(
         "{metadata: {name: '" + i + "'}, status: {conditions: [{type: 'Ready', status: 'True'}]}}")));
     var nodes = keep(TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1)));
-    var services = keep(ServiceBook.start(api, new Random(1)));
+    var services = keep(ServiceCache.start(api, new Random(1)));
     for (int i : List.of(1, 2, 3)) {
       var tools = network.machine(i).tools();
       tools.run("ip", "route", "replace", "default", "via", "10.99.0.4");
       agents.put(i, keep(BalancerAddresses.start(new BalancerSettings("" + i, "10.99.0." + i, tools), services, nodes,
           completedFuture(null), (_, frame) -> note(i, frame), () -> now, new SampleReporter().reporter())));
     }
-    var line = Shares.line(ADDRESS, Service.create(), List.of(), Set.of("1", "2", "3"));
+    var line = AddressAssignment.succession(ADDRESS, Service.create(), List.of(), Set.of("1", "2", "3"));
     owner = Integer.parseInt(line.get(0));
     first = Integer.parseInt(line.get(1));
     POLL.until(() -> agents.values().stream().filter(agent -> agent.probedHolder(ADDRESS).isPresent()).count() >= 2);
@@ -109,14 +109,14 @@ class SuccessionTest {
   @Test
   void an_owner_that_reaches_no_endpoint_leaves_the_address_to_its_successor() throws Exception {
     new SampleCluster().service("web", SPEC, STATUS).endpoint(80, "10.244.9.2", "nodeName: '" + first + "'").put(api);
-    Objects.requireNonNull(agents.get(owner)).follow(Set.of("" + first), Set.of());
+    Objects.requireNonNull(agents.get(owner)).setPeers(Set.of("" + first), Set.of());
     awaitAnnouncer(first);
   }
 
   @Test
   void the_node_with_the_only_endpoint_takes_the_address_when_it_cannot_reach_the_owner() throws Exception {
     new SampleCluster().service("web", SPEC, STATUS).endpoint(80, "10.244.9.2", "nodeName: '" + first + "'").put(api);
-    Objects.requireNonNull(agents.get(first)).follow(Set.of("" + owner), Set.of());
+    Objects.requireNonNull(agents.get(first)).setPeers(Set.of("" + owner), Set.of());
     awaitAnnouncer(first);
   }
 
@@ -125,7 +125,7 @@ class SuccessionTest {
     api.put(NODES, SampleCluster.read("{metadata: {name: 'lost'}}"));
     new SampleCluster().service("web", SPEC, STATUS)
         .endpoint(80, "10.244.9.2", "nodeName: 'lost', conditions: {ready: false}").put(api);
-    Objects.requireNonNull(agents.get(owner)).follow(Set.of("lost"), Set.of());
+    Objects.requireNonNull(agents.get(owner)).setPeers(Set.of("lost"), Set.of());
     awaitOwnersAddresses(Set.of());
 
     new SampleCluster().service("web", SPEC, STATUS).endpoint(80, "10.244.9.3", "nodeName: '" + owner + "'").put(api);
@@ -142,10 +142,10 @@ class SuccessionTest {
 
     var agent = Objects.requireNonNull(agents.get(owner));
     var others = agents.keySet().stream().filter(i -> i != owner).map(String::valueOf).collect(Collectors.toSet());
-    agent.follow(others, Set.of());
+    agent.setPeers(others, Set.of());
     awaitOwnersAddresses(Set.of(ADDRESS));
 
-    agent.follow(Set.of(), others);
+    agent.setPeers(Set.of(), others);
     awaitOwnersAddresses(Set.of());
   }
 
@@ -155,7 +155,7 @@ class SuccessionTest {
     var agent = Objects.requireNonNull(agents.get(first));
     var ownersCard = agent.probedHolder(ADDRESS).orElseThrow();
     new SampleCluster().service("web", SPEC, STATUS).endpoint(80, "10.244.9.2", "nodeName: '" + first + "'").put(api);
-    agent.follow(Set.of("" + owner), Set.of());
+    agent.setPeers(Set.of("" + owner), Set.of());
     awaitAnnouncer(first);
 
     new SampleCluster().service("web", SPEC, STATUS).endpoint(80, "10.244.9.2", "nodeName: '" + owner + "'").put(api);
@@ -177,13 +177,13 @@ class SuccessionTest {
   }
 
   private void filter(String rule) throws Exception {
-    network.wire().tools().feed(
+    network.wire().tools().runWithInput(
         "table bridge fault { chain c { type filter hook forward priority 0; " + rule + "; }; }", "nft", "-f", "-");
   }
 
   private void awaitOwnersAddresses(Set<String> expected) throws Exception {
-    var device = new Device(network.machine(owner).tools());
-    POLL.until(() -> device.present().equals(expected));
+    var device = new BalancerDevice(network.machine(owner).tools());
+    POLL.until(() -> device.addresses().equals(expected));
   }
 
   private void awaitAnnouncer(int machine) throws InterruptedException {
@@ -193,7 +193,8 @@ class SuccessionTest {
   /** Returns when the machine has sent enough of these frames to have acted on their silence. */
   private void awaitProbes(int machine, String match) throws Exception {
     var wire = network.wire().tools();
-    wire.feed("table bridge count { chain c { type filter hook prerouting priority 0; iifname %s %s counter; }; }"
+    wire.runWithInput(
+        "table bridge count { chain c { type filter hook prerouting priority 0; iifname %s %s counter; }; }"
         .formatted(port(machine), match), "nft", "-f", "-");
     POLL.until(() -> {
       var counter = wire.run("nft", "list", "table", "bridge", "count");

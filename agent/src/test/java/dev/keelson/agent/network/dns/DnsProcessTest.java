@@ -13,13 +13,13 @@ import dev.keelson.agent.network.proxy.ProxySettings;
 import dev.keelson.agent.network.proxy.SampleCluster;
 import dev.keelson.agent.network.proxy.SampleProxy;
 import dev.keelson.agent.network.proxy.ServiceProxy;
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.agent.pod.environment.NodeResolvers;
 import dev.keelson.agent.program.DnsMain;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.agent.sample.UnsupportedApi;
-import dev.keelson.orchestrator.client.ObjectPage;
+import dev.keelson.orchestrator.client.ListResult;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;
@@ -83,17 +83,17 @@ class DnsProcessTest {
         network.machine(1).tools());
   }
 
-  private DnsProcess start(ServiceBook services) {
+  private DnsProcess start(ServiceCache services) {
     return DnsProcess.start(settings(), DnsMain.class, directory.resolve("dns.sock"), services, reports);
   }
 
-  private DnsSwitch newSwitch(ServiceBook services) {
+  private DnsSwitch newSwitch(ServiceCache services) {
     return new DnsSwitch(settings(), DnsMain.class, directory.resolve("dns.sock"), directory.resolve("off"), services,
         reports);
   }
 
   private List<ProcessHandle> servers() throws Exception {
-    return Tools.HERE.run("ip", "netns", "pids", network.machine(1).name()).lines()
+    return Tools.HOST.run("ip", "netns", "pids", network.machine(1).name()).lines()
         .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
         .filter(process -> process.info().command().orElse("").endsWith("/java")).toList();
   }
@@ -116,7 +116,7 @@ class DnsProcessTest {
 
   @Test
   void answers_without_an_agent_until_the_server_of_the_next_agent_takes_over() throws Exception {
-    try (var services = ServiceBook.start(api, new Random(1));
+    try (var services = ServiceCache.start(api, new Random(1));
         var nodes = TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1));
         var proxy = ServiceProxy.start(
             SampleProxy.settings("m1", ProxySettings.Mode.NFTABLES, network.machine(1).tools()), services, nodes,
@@ -134,7 +134,7 @@ class DnsProcessTest {
     try (var _ = Answerer.start(network.machine(1), "a pod with hostNetwork", 53)) {
       assertEquals("10.96.1.1", ask("web.default.svc"));
     }
-    try (var services = ServiceBook.start(api, new Random(1)); var dns = start(services)) {
+    try (var services = ServiceCache.start(api, new Random(1)); var dns = start(services)) {
       dns.ready().get();
       first.onExit().get();
       assertEquals("10.96.1.2", ask("web.default.svc"));
@@ -143,7 +143,7 @@ class DnsProcessTest {
 
   @Test
   void disabled_dns_leaves_no_process_and_no_address_and_can_be_enabled_again() throws Exception {
-    try (var services = ServiceBook.start(api, new Random(1))) {
+    try (var services = ServiceCache.start(api, new Random(1))) {
       try (var dns = newSwitch(services)) {
         assertTrue(dns.resume());
         dns.ready().get();
@@ -168,11 +168,11 @@ class DnsProcessTest {
     var machine = network.machine(1);
     var unreachable = new UnsupportedApi() {
       @Override
-      public ObjectPage list(ResourceType type, Selection selection) {
+      public ListResult list(ResourceType type, Selection selection) {
         throw new Unreachable("connection refused", new ConnectException());
       }
     };
-    try (var services = ServiceBook.start(unreachable, new Random(1)); var dns = start(services)) {
+    try (var services = ServiceCache.start(unreachable, new Random(1)); var dns = start(services)) {
       EarlyDnsRedirect.write(machine.tools(), LISTENING);
       dns.listening().get();
       try (var _ = new SampleUpstream(machine.inside(() -> new DatagramSocket(53)))) {
@@ -190,7 +190,7 @@ class DnsProcessTest {
   @Test
   void a_server_that_cannot_start_is_reported_and_one_that_is_killed_or_hangs_is_replaced() throws Exception {
     var blocker = network.machine(1).inside(() -> new ServerSocket(10_253));
-    try (var services = ServiceBook.start(api, new Random(1)); var _ = start(services)) {
+    try (var services = ServiceCache.start(api, new Random(1)); var _ = start(services)) {
       try (blocker) {
         assertTrue(reports.nextHealth().endsWith("Address already in use"));
       }
@@ -204,8 +204,8 @@ class DnsProcessTest {
       assertEquals(1, servers().size());
     }
     var hanging = servers().getFirst();
-    Tools.HERE.run("kill", "-STOP", Long.toString(hanging.pid()));
-    try (var services = ServiceBook.start(api, new Random(1)); var _ = start(services)) {
+    Tools.HOST.run("kill", "-STOP", Long.toString(hanging.pid()));
+    try (var services = ServiceCache.start(api, new Random(1)); var _ = start(services)) {
       hanging.onExit().get();
     } finally {
       hanging.destroyForcibly();

@@ -50,7 +50,7 @@ class ForwardingTest {
   /** Asks again, as clients do: a busy machine may need longer than the server waits for others. */
   private Message ask(Message query) throws IOException {
     while (true) {
-      var asked = (Responder.Read.Valid) responder.read(query.toWire());
+      var asked = (Responder.ParseResult.Valid) responder.parse(query.toWire());
       var response = new Message(responder.answer(asked.question(), true));
       if (response.getRcode() != Rcode.SERVFAIL) {
         return response;

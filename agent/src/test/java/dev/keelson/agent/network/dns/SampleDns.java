@@ -1,6 +1,6 @@
 package dev.keelson.agent.network.dns;
 
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.base.worker.Threads;
 import java.io.IOException;
@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Random;
 
 /** A DNS server in the test's own process, on a free port of the loopback address. */
-record SampleDns(ClusterDns server, ServiceBook services, Thread feeder) implements AutoCloseable {
+record SampleDns(ClusterDns server, ServiceCache services, Thread feeder) implements AutoCloseable {
   static SampleDns start(String domain, List<InetSocketAddress> upstreams, MemoryApi api) throws Exception {
-    var services = ServiceBook.start(api, new Random(1));
+    var services = ServiceCache.start(api, new Random(1));
     var pipe = Pipe.open();
     var feeder = Threads.start("dns feed", () -> RecordFeed.write(services, Channels.newOutputStream(pipe.sink())));
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);

@@ -35,7 +35,7 @@ class UpstreamsTest {
       int failed = 0;
       for (int type : new int[] {Type.TXT, Type.A, Type.AAAA, Type.MX}) {
         var question = Record.newRecord(Name.fromString("dns-version.outside.test."), type, DClass.IN);
-        while (upstreams.ask(question, new Upstreams.Dnssec(false, false)).isEmpty()) {
+        while (upstreams.forward(question, new Upstreams.Dnssec(false, false)).isEmpty()) {
           failed++; // a busy machine may need longer than a client waits
         }
       }

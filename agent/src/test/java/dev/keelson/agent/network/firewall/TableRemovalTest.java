@@ -13,7 +13,8 @@ final class TableRemovalTest {
 
   private static String unused(List<String> before, String... items) throws IOException {
     var listing = "{'nftables': [{'metainfo': {}}, {'table': {}}, " + String.join(", ", items) + "]}";
-    return TableRemoval.unused("ip filter", new ObjectMapper().readTree(listing.replace('\'', '"')), before);
+    return TableRemoval.deleteUnusedScript("ip filter", new ObjectMapper().readTree(listing.replace('\'', '"')),
+        before);
   }
 
   @Test

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class TransactionTest {
   private static RuleSet rules(Map<String, String> elements, String... chains) {
     var draft = new RuleSetBuilder("t", Family.IPV4);
-    draft.container("m", Container.map("ADDRESS : verdict"));
+    draft.container("m", NftSet.map("ADDRESS : verdict"));
     elements.forEach((key, value) -> draft.put("m", key, value));
     for (var chain : chains) {
       draft.chain(chain, () -> List.of("accept"));
@@ -49,14 +49,14 @@ class TransactionTest {
   @Test
   void what_packets_added_outlives_the_table() throws Exception {
     var draft = new RuleSetBuilder("t", Family.IPV4);
-    draft.container("clients/a", Container.memory("ADDRESS"));
+    draft.container("clients/a", NftSet.dynamicSet("ADDRESS"));
     var listing = """
         {"nftables": [{"metainfo": {"version": "1.0.6"}},
           {"set": {"name": "clients/a", "elem": [{"elem": {"val": "10.0.0.1", "timeout": 60, "expires": 42}},
             {"elem": {"val": "10.0.0.2", "timeout": 60, "expires": 0}}]}},
           {"set": {"name": "clients/gone", "elem": [{"elem": {"val": "10.0.0.3", "timeout": 60, "expires": 9}}]}},
           {"set": {"name": "addresses", "elem": ["10.96.0.1"]}}]}""";
-    var text = Transaction.first(draft.build(), Remembered.of(new ObjectMapper().readTree(listing)));
+    var text = Transaction.replaceTable(draft.build(), DynamicElements.of(new ObjectMapper().readTree(listing)));
     assertEquals("""
         add element ip t clients/a {
         10.0.0.1 timeout 60s expires 42s,

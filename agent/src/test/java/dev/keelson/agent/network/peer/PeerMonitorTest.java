@@ -18,7 +18,7 @@ import dev.keelson.agent.network.proxy.ProxySettings;
 import dev.keelson.agent.network.proxy.SampleCluster;
 import dev.keelson.agent.network.proxy.SampleProxy;
 import dev.keelson.agent.network.proxy.ServiceProxy;
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.agent.sample.UnsupportedApi;
@@ -242,7 +242,7 @@ class PeerMonitorTest {
   /** Returns when m1 holds its connections to m2. */
   private void startAgents(ProxySettings.Mode mode) throws Exception {
     var informer = start(TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1)));
-    var services = start(ServiceBook.start(api, new Random(1)));
+    var services = start(ServiceCache.start(api, new Random(1)));
     for (int i = 1; i <= 2; i++) {
       var name = "m" + i;
       var tools = network.machine(i).tools();
@@ -274,7 +274,7 @@ class PeerMonitorTest {
   }
 
   private void drop(String... matches) throws Exception {
-    network.wire().tools().feed("table bridge fault { chain c { type filter hook forward priority 0;"
+    network.wire().tools().runWithInput("table bridge fault { chain c { type filter hook forward priority 0;"
         + String.join(" drop; ", matches) + " drop; }; }", "nft", "-f", "-");
   }
 

@@ -22,19 +22,19 @@ final class FormerNetworksTest {
         directory.resolve(CniConfiguration.FILE), CniConfiguration.of(FORMER, Optional.empty()).toString());
     assertEquals(FORMER, FormerNetworks.configured(directory));
 
-    assertEquals(List.of(), FormerNetworks.among(FORMER, Node.of(FakeApi.json("{'spec': {}}"))));
+    assertEquals(List.of(), FormerNetworks.formerAmong(FORMER, Node.of(FakeApi.json("{'spec': {}}"))));
     assertEquals(List.of("10.244.2.0/24"),
-        FormerNetworks.among(FORMER,
+        FormerNetworks.formerAmong(FORMER,
         Node.of(FakeApi.json("{'spec': {'podCIDRs': ['10.244.3.0/24', 'fd00:2::/64']}}"))));
   }
 
   @Test
   void a_network_in_another_spelling_or_size_is_not_former() {
     assertEquals(List.of(),
-        FormerNetworks.among(FORMER,
+        FormerNetworks.formerAmong(FORMER,
         Node.of(FakeApi.json("{'spec': {'podCIDRs': ['10.244.2.1/24', 'FD00:2:0:0::/64']}}"))));
     assertEquals(List.of(),
-        FormerNetworks.among(FORMER,
+        FormerNetworks.formerAmong(FORMER,
         Node.of(FakeApi.json("{'spec': {'podCIDRs': ['10.244.2.0/23', 'fd00:2::/80']}}"))));
   }
 
@@ -47,12 +47,12 @@ final class FormerNetworksTest {
           {'ifname': 'cni0', 'addr_info': [{'local': '10.244.2.1', 'prefixlen': 24, 'scope': 'global'},
             {'local': 'fd00:2::1', 'prefixlen': 64, 'scope': 'global'},
             {'local': 'fe80::1', 'prefixlen': 64, 'scope': 'link'}]}]}""").path("links");
-    assertEquals(List.of(), FormerNetworks.cleanUp(listing, FORMER));
-    assertEquals(List.of(), FormerNetworks.cleanUp(listing, List.of()));
+    assertEquals(List.of(), FormerNetworks.cleanupCommands(listing, FORMER));
+    assertEquals(List.of(), FormerNetworks.cleanupCommands(listing, List.of()));
     assertEquals(
         List.of("ip addr replace 10.244.3.0/32 dev keelson-vxlan", "ip addr del 10.244.2.0/32 dev keelson-vxlan",
             "ip addr del 10.244.2.1/24 dev cni0", "ip addr del fd00:2::1/64 dev cni0"),
-        FormerNetworks.cleanUp(listing, List.of("10.244.3.0/24", "fd00:3::/64")).stream()
+        FormerNetworks.cleanupCommands(listing, List.of("10.244.3.0/24", "fd00:3::/64")).stream()
             .map(command -> String.join(" ", command)).toList());
   }
 }

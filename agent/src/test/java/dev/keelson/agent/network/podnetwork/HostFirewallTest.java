@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pod network under the firewalls of other programs, with real packets. */
 class HostFirewallTest {
-  private static final Openings OPENINGS = new Openings(List.of("10.244.0.0/16"), List.of(), List.of(), 10_250);
+  private static final FirewallOpenings OPENINGS = new FirewallOpenings(List.of("10.244.0.0/16"), List.of(), List.of(),
+      10_250);
 
   @TempDir
   private Path directory;
@@ -35,8 +36,8 @@ class HostFirewallTest {
         -A INPUT -p 58 -j ACCEPT
         COMMIT
         """;
-    tools.feed(rules, "iptables-" + variant + "-restore", "-w", "60");
-    tools.feed(rules, "ip6tables-" + variant + "-restore", "-w", "60");
+    tools.runWithInput(rules, "iptables-" + variant + "-restore", "-w", "60");
+    tools.runWithInput(rules, "ip6tables-" + variant + "-restore", "-w", "60");
   }
 
   @ParameterizedTest
@@ -60,7 +61,7 @@ class HostFirewallTest {
       assertEquals("machine to 10.99.0.2", ask(client, "10.99.0.3", 9090));
       assertEquals("silence", askInVain(network.machine(3), "10.99.0.1", 9090));
 
-      first.feed("table ip other { chain c { type filter hook forward priority 0; tcp dport 8080 drop; }; }",
+      first.runWithInput("table ip other { chain c { type filter hook forward priority 0; tcp dport 8080 drop; }; }",
           "nft", "-f", "-");
       assertEquals("silence", askInVain(client, "10.244.1.2", 8080), "a drop in another table still holds");
       assertEquals(List.of(), nodes.reports.events());
@@ -83,7 +84,7 @@ class HostFirewallTest {
       firewall.apply(OPENINGS);
       assertTrue(firewall.isUnchanged(), "the agent's own write causes one more check, not an endless series");
       assertTrue(tools.run(list).contains("-A KEELSON-FORWARD -d 10.244.0.0/16 -j ACCEPT"));
-      assertEquals(List.of(), new HostFirewall(tools, directory).apply(Openings.NONE));
+      assertEquals(List.of(), new HostFirewall(tools, directory).apply(FirewallOpenings.NONE));
       assertEquals(before, tools.run(list));
     }
   }
@@ -115,12 +116,12 @@ class HostFirewallTest {
       var tools = network.machine(1).toolsWithPrograms(directory);
       var firewall = new HostFirewall(tools, directory);
       for (int reload = 0; reload < 2; reload++) {
-        tools.feed("flush ruleset\ntable inet firewalld { chain filter_INPUT { accept; }; }", "nft", "-f", "-");
+        tools.runWithInput("flush ruleset\ntable inet firewalld { chain filter_INPUT { accept; }; }", "nft", "-f", "-");
         Files.writeString(sources, "10.5.0.0/16\n");
         assertEquals(List.of(), firewall.apply(OPENINGS));
         assertEquals(List.of("10.5.0.0/16", "10.244.0.0/16"), Files.readAllLines(sources));
       }
-      assertEquals(List.of(), new HostFirewall(tools, directory).apply(Openings.NONE));
+      assertEquals(List.of(), new HostFirewall(tools, directory).apply(FirewallOpenings.NONE));
       assertEquals(List.of("10.5.0.0/16"), Files.readAllLines(sources));
     }
   }

@@ -49,7 +49,8 @@ class PathsBetweenNodesTest {
   }
 
   private void dropOnTheWire(String... matches) throws Exception {
-    network.wire().tools().feed("flush ruleset\ntable bridge cloud { chain c { type filter hook forward priority 0;"
+    network.wire().tools()
+        .runWithInput("flush ruleset\ntable bridge cloud { chain c { type filter hook forward priority 0;"
         + String.join(" drop; ", matches) + " drop; }; }", "nft", "-f", "-");
   }
 
@@ -138,7 +139,7 @@ class PathsBetweenNodesTest {
   @Test
   void wireguard_learns_an_endpoint_behind_nat_and_keeps_it_across_a_restart() throws Exception {
     network.machine(2).tools().run("ip", "addr", "add", "10.99.0.77/24", "dev", "eth0");
-    network.machine(2).tools().feed("table ip router { chain c { type nat hook postrouting priority 90;"
+    network.machine(2).tools().runWithInput("table ip router { chain c { type nat hook postrouting priority 90;"
         + " udp dport 8473 snat to 10.99.0.77:40000; }; }", "nft", "-f", "-");
     dropOnTheWire("ip daddr 10.99.0.2");
     nodes.setMode("wireguard");

@@ -157,7 +157,7 @@ class PodNetworkTest {
       var first = network.machine(1).tools();
       first.run("ip", "addr", "add", "10.99.1.9/24", "dev", "eth0");
       // NAT on the sender breaks the checksum of an offloaded tunnel packet, which a real router does not.
-      first.feed("table ip other { chain c { type nat hook postrouting priority 90;"
+      first.runWithInput("table ip other { chain c { type nat hook postrouting priority 90;"
           + " udp dport 8472 snat to 10.99.1.9; };"
           + " chain sum { type filter hook postrouting priority 200; udp dport 8472 udp checksum set 0; }; }",
           "nft", "-f", "-");

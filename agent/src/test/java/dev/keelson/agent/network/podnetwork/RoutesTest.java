@@ -109,8 +109,9 @@ class RoutesTest {
         [{"ifname": "keelson-vxlan", "mtu": 1450, "flags": ["BROADCAST"%s],
           "linkinfo": {"info_data": {"local": "10.98.0.1"}}}]""";
     var underlay = new Underlay("eth0", "10.98.0.1", List.of("10.98.0.1/24"), 1_500);
-    assertEquals(List.of(true, false), List.of(Tunnel.fits(new ObjectMapper().readTree(link.formatted(", \"UP\"")),
-        underlay), Tunnel.fits(new ObjectMapper().readTree(link.formatted("")), underlay)));
+    assertEquals(List.of(true, false),
+        List.of(Tunnel.isConfigured(new ObjectMapper().readTree(link.formatted(", \"UP\"")),
+        underlay), Tunnel.isConfigured(new ObjectMapper().readTree(link.formatted("")), underlay)));
   }
 
   @Test

@@ -17,7 +17,7 @@ import dev.keelson.agent.network.proxy.ProxySettings;
 import dev.keelson.agent.network.proxy.SampleCluster;
 import dev.keelson.agent.network.proxy.SampleProxy;
 import dev.keelson.agent.network.proxy.ServiceProxy;
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.orchestrator.client.Selection;
@@ -106,7 +106,7 @@ class WhoReachesWhomTest {
           "{metadata: {name: 'm%1$d'}, spec: {podCIDRs: ['10.244.%1$d.0/24']}}".formatted(machine)));
     }
     var nodes = start(TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1)));
-    var services = start(ServiceBook.start(api, new Random(1)));
+    var services = start(ServiceCache.start(api, new Random(1)));
     for (int machine = 1; machine <= 2; machine++) {
       var tools = network.machine(machine).tools();
       KernelSettings.write(tools);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.keelson.agent.network.proxy.plan.ClusterAddresses;
 import dev.keelson.agent.network.proxy.plan.NodeAddresses;
 import dev.keelson.agent.network.proxy.plan.PortAddresses;
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.orchestrator.object.ObjectKey;
@@ -37,7 +37,7 @@ class ForeignAddressesTest {
         .formatted(key.namespace(), key.name(), year, spec, status)));
   }
 
-  private ServicePlans plans(ServiceBook services) {
+  private ServicePlans plans(ServiceCache services) {
     var addresses = new ClusterAddresses(Optional.of(InetAddress.ofLiteral("169.1.1.1")));
     addresses.put(NodeAddresses.of(Node.TYPE.views(List.of(SampleCluster.read("""
         {metadata: {name: 'm2'}, spec: {podCIDRs: ['10.244.2.0/24']},
@@ -45,12 +45,12 @@ class ForeignAddressesTest {
                   daemonEndpoints: {kubeletEndpoint: {Port: 11250}}}}"""))), "m1"));
     services.synced().join();
     var plans = new ServicePlans(services, addresses, reports.reporter());
-    services.listen(plans::note);
+    services.listen(plans::markChanged);
     return plans;
   }
 
   private static PortAddresses addresses(ServicePlans plans, ObjectKey key) {
-    return Objects.requireNonNull(plans.renew(SampleCluster.PLACE).services().get(key)).getFirst().addresses();
+    return Objects.requireNonNull(plans.recompute(SampleCluster.PLACE).services().get(key)).getFirst().addresses();
   }
 
   @BeforeEach
@@ -81,7 +81,7 @@ class ForeignAddressesTest {
   void an_external_address_is_ignored_with_an_event(String address, int port, @Nullable String owner) {
     service(TENANT, 2002,
         "{clusterIP: '10.96.1.1', externalIPs: ['%s'], ports: [{port: %d}]}".formatted(address, port), "{}");
-    try (var services = ServiceBook.start(api, new Random(1))) {
+    try (var services = ServiceCache.start(api, new Random(1))) {
       var plans = plans(services);
       assertEquals(owner == null ? List.of(address) : List.of(), addresses(plans, TENANT).external());
       assertEquals(List.of("10.99.0.200"), addresses(plans, new ObjectKey("z", "balanced")).balancer());
@@ -95,7 +95,7 @@ class ForeignAddressesTest {
   @Test
   void an_address_is_withdrawn_when_a_balancer_gets_it_and_returns_when_that_goes() {
     service(TENANT, 2002, "{clusterIP: '10.96.1.1', externalIPs: ['10.99.0.201'], ports: [{port: 80}]}", "{}");
-    try (var services = ServiceBook.start(api, new Random(1))) {
+    try (var services = ServiceCache.start(api, new Random(1))) {
       var plans = plans(services);
       assertEquals(List.of("10.99.0.201"), addresses(plans, TENANT).external());
       var late = new ObjectKey("z", "late");
@@ -119,9 +119,9 @@ class ForeignAddressesTest {
             .collect(Collectors.joining(",")),
         IntStream.range(1, 1_000).mapToObj(i -> "{name: 'p" + i + "', port: " + i + "}")
             .collect(Collectors.joining(","))), "{}");
-    try (var services = ServiceBook.start(api, new Random(1))) {
+    try (var services = ServiceCache.start(api, new Random(1))) {
       assertEquals(List.of("balanced", "older"),
-          plans(services).renew(SampleCluster.PLACE).services().keySet().stream().map(ObjectKey::name).toList());
+          plans(services).recompute(SampleCluster.PLACE).services().keySet().stream().map(ObjectKey::name).toList());
       assertEquals(List.of("Warning FailedToWriteRules Service a/tenant: The Service is unreachable through this node:"
           + " it needs more than 200000 rules; reduce its ports, external IPs, source ranges or endpoints"),
           reports.events());

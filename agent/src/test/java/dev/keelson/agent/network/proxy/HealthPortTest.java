@@ -26,7 +26,7 @@ class HealthPortTest {
       reserved.bind(new InetSocketAddress(here, 0));
       var address = new InetSocketAddress(here, reserved.getLocalPort());
       var other = new ServerSocket(address.getPort(), 0, here);
-      try (var _ = HealthPort.open(address, _ -> HealthPort.Answer.text("200 OK", "ok"))) {
+      try (var _ = HealthPort.open(address, _ -> HealthPort.Response.text("200 OK", "ok"))) {
         assertTrue(answers(address), "the other");
         other.close();
         while (!answers(address)) {

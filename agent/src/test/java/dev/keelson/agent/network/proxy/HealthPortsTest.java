@@ -2,7 +2,7 @@ package dev.keelson.agent.network.proxy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.object.ObjectKey;
@@ -55,7 +55,7 @@ class HealthPortsTest {
     var spec = "{type: 'LoadBalancer', clusterIP: '10.96.1.1', externalTrafficPolicy: '%s', healthCheckNodePort: "
         + port + ", ports: [{port: 80}, {name: 'b', port: 81}]}";
     new SampleCluster().service("web", spec.formatted("Local")).endpoints(8080, "10.244.2.2").put(api);
-    try (var services = ServiceBook.start(api, new Random(1));
+    try (var services = ServiceCache.start(api, new Random(1));
         var _ = HealthPorts.start("m1", services, () -> true)) {
       until(port, "HTTP/1.1 503 Service Unavailable\n");
       new SampleCluster().service("web", spec.formatted("Local")).endpoints(8080, "10.244.1.2").put(api);
@@ -89,7 +89,7 @@ class HealthPortsTest {
     var spec = "{type: 'LoadBalancer', clusterIP: '10.96.1.1', externalTrafficPolicy: 'Local', healthCheckNodePort: "
         + port + ", ports: [{port: 80}]}";
     new SampleCluster().service("old", spec).endpoints(8080, "10.244.2.2").put(api);
-    try (var services = ServiceBook.start(api, new Random(1));
+    try (var services = ServiceCache.start(api, new Random(1));
         var _ = HealthPorts.start("m1", services, () -> true)) {
       until(port, "HTTP/1.1 503 Service Unavailable\n");
       new SampleCluster().service("next", spec).endpoints(8080, "10.244.1.2").put(api);

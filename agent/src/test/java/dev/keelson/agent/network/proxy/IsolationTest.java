@@ -13,7 +13,7 @@ import dev.keelson.agent.linux.tool.Space;
 import dev.keelson.agent.linux.tool.TestNetwork;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.podnetwork.KernelSettings;
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.orchestrator.client.Selection;
@@ -68,7 +68,7 @@ class IsolationTest {
 
   private ServiceProxy start(ProxySettings.Mode mode, Tools tools) {
     return start(ServiceProxy.start(SampleProxy.settings("m1", mode, tools),
-        start(ServiceBook.start(api, new Random(1))),
+        start(ServiceCache.start(api, new Random(1))),
         start(TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1))),
         () -> Instant.EPOCH, reports.reporter()));
   }

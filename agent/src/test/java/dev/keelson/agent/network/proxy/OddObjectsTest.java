@@ -20,7 +20,7 @@ import dev.keelson.agent.network.podnetwork.NetworkSettings;
 import dev.keelson.agent.network.podnetwork.PodNetwork;
 import dev.keelson.agent.network.policy.NetworkPolicies;
 import dev.keelson.agent.network.policy.PolicySettings;
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.orchestrator.client.Selection;
@@ -205,7 +205,7 @@ class OddObjectsTest {
     var settings = new NetworkSettings("m1", directory, directory.resolve("state"), directory, tools, api,
         OptionalInt.empty());
     var routes = start(PodNetwork.start(settings, nodes, policies.ready(), clock, reports.reporter()));
-    start(ServiceProxy.start(SampleProxy.settings("m1", mode, tools), start(ServiceBook.start(api, new Random(1))),
+    start(ServiceProxy.start(SampleProxy.settings("m1", mode, tools), start(ServiceCache.start(api, new Random(1))),
         nodes, clock, reports.reporter())).ready().get();
     routes.ready().get();
   }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ProxyPortsTest {
   private static final String TIME = "2026-01-02 03:04:05.000000006 +0000 UTC";
 
-  private static HealthPort.Answer health(boolean healthy, String node, String path) {
+  private static HealthPort.Response health(boolean healthy, String node, String path) {
     var known = Optional.of(Node.of(SampleCluster.read(node)));
     return new ProxyPorts(ProxySettings.Mode.NFTABLES, () -> healthy, () -> known,
         () -> Instant.parse("2026-01-02T03:04:05.000000006Z"), List::of).health(path);

@@ -42,7 +42,7 @@ public final class SampleProxy {
 
   /** What {@code nft} is given at first. */
   static String text(SampleCluster cluster, NodeLocation place) {
-    return Transaction.first(Rules.all(services(cluster, place), place, Family.IPV4).whole(), Map.of());
+    return Transaction.replaceTable(Rules.all(services(cluster, place), place, Family.IPV4).whole(), Map.of());
   }
 
   Backend backend() {

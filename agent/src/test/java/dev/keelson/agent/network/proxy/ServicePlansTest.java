@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.network.proxy.plan.ClusterAddresses;
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.orchestrator.client.ResourceTypes;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ServicePlansTest {
   private static final String CLAIM = "{clusterIP: '10.96.1.1', externalIPs: ['10.96.1.2'], ports: [{port: 53}]}";
 
-  private static ServicePlans plans(ServiceBook services) {
+  private static ServicePlans plans(ServiceCache services) {
     return new ServicePlans(services, new ClusterAddresses(Optional.empty()), new SampleReporter().reporter());
   }
 
@@ -28,13 +28,13 @@ class ServicePlansTest {
   }
 
   private static void until(ServicePlans plans, String... names) {
-    while (!changed(plans.renew(SampleCluster.PLACE)).equals(List.of(names))) {
+    while (!changed(plans.recompute(SampleCluster.PLACE)).equals(List.of(names))) {
       Thread.onSpinWait();
     }
   }
 
   private static List<List<String>> external(ServicePlans plans) {
-    return PlanChange.flat(plans.renew(SampleCluster.PLACE).services()).stream()
+    return PlanChange.flat(plans.recompute(SampleCluster.PLACE).services()).stream()
         .map(plan -> plan.addresses().external()).toList();
   }
 
@@ -49,10 +49,10 @@ class ServicePlansTest {
         {metadata: {namespace: 'kube-system', name: 'kube-dns',
                     labels: {'service.kubernetes.io/service-proxy-name': 'keelson'}},
          spec: {clusterIP: '10.96.0.10', ports: [{port: 53}]}}"""));
-    try (var services = ServiceBook.start(api, new Random(1))) {
+    try (var services = ServiceCache.start(api, new Random(1))) {
       services.synced().join();
       var book = plans(services);
-      var silence = services.listen(book::note);
+      var silence = services.listen(book::markChanged);
       assertEquals(List.of(List.of("10.99.0.50"), List.of()), external(book));
       silence.run();
     }
@@ -65,10 +65,10 @@ class ServicePlansTest {
         {clusterIP: '10.96.1.1', externalIPs: ['10.99.0.1'],
          ports: [{name: 'a', port: 6443}, {name: 'b', port: 80}]}""")
         .service("kubernetes", "{clusterIP: '10.96.0.1', ports: [{port: 443}]}").endpoints(6443, "10.99.0.1").put(api);
-    try (var services = ServiceBook.start(api, new Random(1))) {
+    try (var services = ServiceCache.start(api, new Random(1))) {
       services.synced().join();
       var book = plans(services);
-      var silence = services.listen(book::note);
+      var silence = services.listen(book::markChanged);
       assertEquals(List.of(List.of(), List.of("10.99.0.1"), List.of()), external(book));
       silence.run();
     }
@@ -79,18 +79,18 @@ class ServicePlansTest {
     var api = new MemoryApi();
     new SampleCluster().service("claimant", CLAIM).endpoints(8080, "10.244.1.2")
         .service("other", "{clusterIP: '10.96.1.3', ports: [{port: 53}]}").endpoints(8080, "10.244.1.3").put(api);
-    try (var services = ServiceBook.start(api, new Random(1))) {
+    try (var services = ServiceCache.start(api, new Random(1))) {
       services.synced().join();
       var plans = plans(services);
-      var silence = services.listen(plans::note);
+      var silence = services.listen(plans::markChanged);
       until(plans, "claimant", "other");
-      assertFalse(plans.renew(SampleCluster.PLACE).restIsWritten(), "a change that was not written");
-      plans.written();
-      assertTrue(plans.renew(SampleCluster.PLACE).restIsWritten());
-      plans.written();
+      assertFalse(plans.recompute(SampleCluster.PLACE).restIsWritten(), "a change that was not written");
+      plans.markWritten();
+      assertTrue(plans.recompute(SampleCluster.PLACE).restIsWritten());
+      plans.markWritten();
       new SampleCluster().service("owner", "{clusterIP: '10.96.1.2', ports: [{port: 53}]}").put(api);
       until(plans, "claimant", "owner");
-      plans.written();
+      plans.markWritten();
       api.remove(ResourceTypes.SERVICES, new ObjectKey("default", "owner"));
       until(plans, "claimant", "owner");
       assertEquals(List.of(List.of("10.96.1.2"), List.of()), external(plans));

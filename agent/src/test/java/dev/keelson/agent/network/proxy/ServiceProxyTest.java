@@ -8,7 +8,7 @@ import dev.keelson.agent.linux.tool.Answerer;
 import dev.keelson.agent.linux.tool.TestNetwork;
 import dev.keelson.agent.network.podnetwork.KernelSettings;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
-import dev.keelson.agent.network.service.ServiceBook;
+import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.orchestrator.client.Selection;
@@ -73,7 +73,7 @@ class ServiceProxyTest {
   /** Does the work while a proxy runs. */
   private void run(Work work) throws Exception {
     var settings = SampleProxy.settings("m1", ProxySettings.Mode.NFTABLES, network.machine(1).tools());
-    try (var services = ServiceBook.start(api, new Random(1));
+    try (var services = ServiceCache.start(api, new Random(1));
         var nodes = TypedInformer.start(api, Node.TYPE, Selection.ALL, new Random(1));
         var proxy = ServiceProxy.start(settings, services, nodes, () -> Instant.EPOCH,
             new SampleReporter().reporter())) {

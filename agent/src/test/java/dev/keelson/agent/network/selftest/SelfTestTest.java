@@ -73,7 +73,7 @@ class SelfTestTest {
   @BeforeEach
   void build() throws Exception {
     network.build(1, 0);
-    tools().feed("link del cni0\naddr add 10.96.0.10/32 dev lo\n", "ip", "-batch", "-");
+    tools().runWithInput("link del cni0\naddr add 10.96.0.10/32 dev lo\n", "ip", "-batch", "-");
     tools().run("sysctl", "-w", "net.ipv4.ip_forward=1", "net.ipv6.conf.all.forwarding=1",
         "net.bridge.bridge-nf-call-iptables=1", "net.bridge.bridge-nf-call-ip6tables=1");
     EarlyDnsRedirect.write(tools(), DNS);
@@ -149,14 +149,14 @@ class SelfTestTest {
     startDns();
     start(HASTY, "10.244.1.0/24");
     awaitFailures();
-    tools().feed(FIREWALL.formatted("forward"), "nft", "-f", "-");
+    tools().runWithInput(FIREWALL.formatted("forward"), "nft", "-f", "-");
     var forward = awaitFailures(Check.FORWARDING);
     assertTrue(forward.contains("\"inet filter forward\" has policy drop") && forward.contains("10.244.0.0/16"),
         forward);
     runRemedy(forward);
     awaitFailures();
 
-    tools().feed(FIREWALL.formatted("input"), "nft", "-f", "-");
+    tools().runWithInput(FIREWALL.formatted("input"), "nft", "-f", "-");
     var input = "";
     while (!input.contains("\"inet filter input\" has policy drop")) { // A slow server looks like a dead one.
       input = awaitFailures(Check.DNS);
@@ -195,7 +195,7 @@ class SelfTestTest {
 
   @Test
   void a_start_without_checks_removes_the_tables_of_the_previous_agent() throws Exception {
-    tools().feed("add table ip keelson-self-test\nadd table ip6 keelson-self-test\n", "nft", "-f", "-");
+    tools().runWithInput("add table ip keelson-self-test\nadd table ip6 keelson-self-test\n", "nft", "-f", "-");
     checks = EnumSet.noneOf(Check.class);
     start(HASTY, "10.244.1.0/24");
     awaitFailures();

@@ -32,7 +32,7 @@ class TestAddressesTest {
   /** Asks the real plugin for this address, for a pod. */
   private void allocate(String subnet, String address, String pod) throws Exception {
     assumeTrue(Files.isExecutable(HOST_LOCAL), "needs Debian's containernetworking-plugins");
-    Tools.HERE.feed("""
+    Tools.HOST.runWithInput("""
         {"cniVersion": "0.4.0", "name": "keelson",
          "ipam": {"type": "host-local", "dataDir": "%s", "ranges": [[{"subnet": "%s"}]]}}""".formatted(stores, subnet),
         "env", "CNI_COMMAND=ADD", "CNI_CONTAINERID=" + pod, "CNI_NETNS=/none", "CNI_IFNAME=eth0", "CNI_PATH=/none",

@@ -61,7 +61,7 @@ final class JoiningTest {
   JoiningTest() throws IOException {}
 
   private static Identity identity(InstantSource clock) {
-    return NodeCredentials.serving(new Issuer(clock, new SecureRandom()), "api",
+    return NodeCredentials.selfSigned(new Issuer(clock, new SecureRandom()), "api",
         new ServingNames(List.of(), List.of(InetAddress.ofLiteral("127.0.0.1"))), Duration.ofDays(1));
   }
 

@@ -30,7 +30,7 @@ final class KnownServersTest {
 
   @BeforeEach
   void joins_a_new_cluster() throws IOException {
-    var identity = NodeCredentials.serving(new Issuer(InstantSource.system(), new SecureRandom()), "n1",
+    var identity = NodeCredentials.selfSigned(new Issuer(InstantSource.system(), new SecureRandom()), "n1",
         new ServingNames(List.of("n1"), List.of()), Duration.ofDays(1));
     Files.writeString(kubeconfig(), new Kubeconfig("https://api.test", identity.chain(), "n1", identity).yaml());
   }

@@ -48,7 +48,7 @@ final class MembershipTest {
 
   /** Any certificate will do: nobody here checks who signed it. */
   private Identity identity(Duration lifetime) {
-    return NodeCredentials.serving(
+    return NodeCredentials.selfSigned(
         new Issuer(() -> now, new SecureRandom()), "n1", new ServingNames(List.of("n1"), List.of()), lifetime);
   }
 

@@ -95,7 +95,7 @@ final class LinuxMachineTest {
 
   @Test
   void the_kernels_own_numbers_are_read_to_their_end() throws IOException {
-    var processes = new SystemFiles(MachinePaths.USUAL).processes();
+    var processes = new SystemFiles(MachinePaths.DEFAULT).processes();
     // No kernel lets anybody have less than 301.
     assertTrue(processes.capacity() > 300 && processes.available() > 0, processes.toString());
   }

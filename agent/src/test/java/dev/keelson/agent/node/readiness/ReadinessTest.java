@@ -32,9 +32,9 @@ final class ReadinessTest {
   void an_overdue_request_is_a_failure_until_it_returns_and_leaves_the_node_ready() {
     var changes = new Semaphore(0);
     readiness.onChange(changes::release);
-    readiness.watch("the disk", Duration.ofHours(1), () -> assertEquals(List.of(), readiness.failures()));
+    readiness.runWatched("the disk", Duration.ofHours(1), () -> assertEquals(List.of(), readiness.failures()));
     assertEquals(0, changes.availablePermits());
-    readiness.watch("the disk", Duration.ofSeconds(1), () -> {
+    readiness.runWatched("the disk", Duration.ofSeconds(1), () -> {
       changes.acquireUninterruptibly();
       assertEquals(List.of("the disk has not responded for more than 1 s"), readiness.failures());
       assertEquals(List.of(), readiness.problems());

@@ -251,10 +251,10 @@ final class EnvironmentTest {
 
   @Test
   void large_objects_are_forgotten_before_small_ones() {
-    var known = new KnownObjects();
+    var known = new ObjectCache();
     var references = IntStream.range(0, 100)
         .mapToObj(i -> new Reference(ConfigMap.TYPE, new ObjectKey("ns", "m" + i))).toList();
-    known.keep("pod", Set.copyOf(references));
+    known.pin("pod", Set.copyOf(references));
     known.put(references.getFirst(), List.of(FakeApi.json("{'data': {'a': 'small'}}")));
     var large = FakeApi.json("{'data': {'a': '" + "x".repeat(1 << 20) + "'}}");
     references.stream().skip(1).forEach(reference -> known.put(reference, List.of(large)));

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.sample.UnsupportedApi;
 import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.client.ObjectPage;
+import dev.keelson.orchestrator.client.ListResult;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;
@@ -95,9 +95,9 @@ public final class FakeApi extends UnsupportedApi {
   }
 
   @Override
-  public ObjectPage list(ResourceType type, Selection selection) {
+  public ListResult list(ResourceType type, Selection selection) {
     arrive();
-    return new ObjectPage(of(type).entrySet().stream()
+    return new ListResult(of(type).entrySet().stream()
         .filter(each -> each.getKey().namespace().equals(selection.namespace()))
         .map(each -> each.getValue().deepCopy()).toList(), "1");
   }

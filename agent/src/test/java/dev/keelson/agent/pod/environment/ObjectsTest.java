@@ -42,7 +42,7 @@ final class ObjectsTest {
 
   @Test
   void everything_that_a_pod_needs_stays_known_until_it_is_released() throws InterruptedException {
-    objects.keep(Pod.of(POD));
+    objects.pin(Pod.of(POD));
     api.away(true);
     assertFalse(objects.fetchMissing(Pod.of(POD)));
     api.away(false);

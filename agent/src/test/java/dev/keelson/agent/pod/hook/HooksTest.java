@@ -3,7 +3,7 @@ package dev.keelson.agent.pod.hook;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.keelson.agent.pod.probe.Commands;
+import dev.keelson.agent.pod.probe.ContainerExec;
 import dev.keelson.agent.pod.probe.wire.TestServers;
 import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -24,13 +24,13 @@ final class HooksTest {
   private final Hooks hooks = new Hooks(this::run, () -> now);
 
   /** {@code sleep} takes all the time there is, {@code false} fails. */
-  private Commands.Result run(String container, List<String> command, Duration timeout) throws IOException {
+  private ContainerExec.Result run(String container, List<String> command, Duration timeout) throws IOException {
     ran.add(container + " " + String.join(" ", command) + " " + timeout.toSeconds());
     if (command.getFirst().equals("sleep")) {
       now = now.plus(timeout);
       throw new IOException("killed");
     }
-    return new Commands.Result(command.getFirst().equals("false") ? 1 : 0, "no\n");
+    return new ContainerExec.Result(command.getFirst().equals("false") ? 1 : 0, "no\n");
   }
 
   private void postStart(String hook) throws Exception {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.sample.UnsupportedApi;
-import dev.keelson.orchestrator.client.ObjectPage;
+import dev.keelson.orchestrator.client.ListResult;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Selection;
@@ -32,9 +32,9 @@ final class LostPodsTest {
 
   private final LostPods lost = new LostPods(new UnsupportedApi() {
     @Override
-    public ObjectPage list(ResourceType type, Selection selection) {
+    public ListResult list(ResourceType type, Selection selection) {
       assertEquals(Selection.ofFields("spec.nodeName=n1"), selection);
-      return new ObjectPage(pods, "7");
+      return new ListResult(pods, "7");
     }
 
     @Override
@@ -65,7 +65,7 @@ final class LostPodsTest {
 
     assertEquals(Set.of("lost"), patches.keySet());
     assertTrue(patches.values().stream()
-        .allMatch(patch -> Report.isOverruled(patch) && patch.metadata().resourceVersion().equals("7")));
+        .allMatch(patch -> Report.isMarkedUnready(patch) && patch.metadata().resourceVersion().equals("7")));
   }
 
   @ParameterizedTest

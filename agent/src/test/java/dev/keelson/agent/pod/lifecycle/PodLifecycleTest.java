@@ -52,7 +52,7 @@ final class PodLifecycleTest {
     }
 
     @Override
-    public void changed(TestPod tracked) {}
+    public void podUpdated(TestPod tracked) {}
 
     @Override
     public Optional<PendingResize> admitResize(TestPod tracked, Pod resized) {
@@ -63,10 +63,10 @@ final class PodLifecycleTest {
     public void resize(TestPod tracked, ResizePlan plan, Consumer<ResizeResult> done) {}
 
     @Override
-    public void gone(TestPod tracked) {}
+    public void podDeleted(TestPod tracked) {}
 
     @Override
-    public void failed(Pod pod, RuntimeException cause) {
+    public void syncFailed(Pod pod, RuntimeException cause) {
       failed.add(ObjectKey.of(pod).name());
     }
 

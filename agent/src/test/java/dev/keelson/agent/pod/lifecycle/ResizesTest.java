@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.admission.ResizeChecks;
 import dev.keelson.agent.pod.Action;
-import dev.keelson.agent.pod.End;
+import dev.keelson.agent.pod.ContainerExit;
 import dev.keelson.agent.pod.Instance;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.Signal;
@@ -77,7 +77,8 @@ final class ResizesTest {
               + container.definition().json().at("/resources/requests/cpu").asText());
           answer(pod, new Signal.Started(container.name(), new Instance("id", "i", "digest")));
         }
-        case Action.StopContainer(var container, _) -> answer(pod, new Signal.Exited(container.name(), End.of(0)));
+        case Action.StopContainer(var container, _) ->
+            answer(pod, new Signal.Exited(container.name(), ContainerExit.of(0)));
         case Action.RecordEvent event when event.message().contains("resize") ->
             events.add(event.reason() + " " + event.message());
         default -> { }
@@ -102,13 +103,13 @@ final class ResizesTest {
     }
 
     @Override
-    public void changed(TestPod pod) {}
+    public void podUpdated(TestPod pod) {}
 
     @Override
-    public void gone(TestPod pod) {}
+    public void podDeleted(TestPod pod) {}
 
     @Override
-    public void failed(Pod pod, RuntimeException cause) {
+    public void syncFailed(Pod pod, RuntimeException cause) {
       throw cause;
     }
 
@@ -130,7 +131,7 @@ final class ResizesTest {
 
   @BeforeEach
   void knowAllPods() {
-    lifecycle.complete();
+    lifecycle.markSynced();
   }
 
   private ObjectNode pod(String name) {
@@ -186,7 +187,7 @@ final class ResizesTest {
   private void restartAgent() {
     lifecycle = agent();
     List.copyOf(api.values()).forEach(this::store);
-    lifecycle.complete();
+    lifecycle.markSynced();
     after(0);
   }
 
@@ -259,7 +260,7 @@ final class ResizesTest {
     assertEquals(deferred, shown("p"));
 
     lifecycle.pods().stream().filter(pod -> pod.uid().equals("p"))
-        .forEach(pod -> lifecycle.handle(pod, new Signal.Exited("c", End.of(1))));
+        .forEach(pod -> lifecycle.handle(pod, new Signal.Exited("c", ContainerExit.of(1))));
     after(0);
     assertEquals(List.of("start c 1"), asked);
     delete("other");

@@ -27,10 +27,10 @@ final class UnsentReportsTest {
   void how_a_container_ended_is_known_until_the_api_knows_it() throws IOException {
     var reports = UnsentReports.open(directory);
     var ended = report("terminated");
-    reports.keep(KEY, ended);
-    assertEquals(Map.of(KEY, ended), UnsentReports.open(directory).found());
-    reports.delivered(ended);
-    assertEquals(Map.of(), UnsentReports.open(directory).found());
+    reports.save(KEY, ended);
+    assertEquals(Map.of(KEY, ended), UnsentReports.open(directory).loaded());
+    reports.discard(ended);
+    assertEquals(Map.of(), UnsentReports.open(directory).loaded());
   }
 
   @Test
@@ -38,17 +38,17 @@ final class UnsentReportsTest {
     var reports = UnsentReports.open(directory);
     var ended = report("terminated");
     var running = report("running");
-    reports.keep(KEY, running);
-    assertEquals(Map.of(), UnsentReports.open(directory).found());
-    reports.keep(KEY, ended);
-    reports.keep(KEY, running);
-    reports.delivered(ended);
-    assertEquals(Map.of(KEY, running), UnsentReports.open(directory).found());
+    reports.save(KEY, running);
+    assertEquals(Map.of(), UnsentReports.open(directory).loaded());
+    reports.save(KEY, ended);
+    reports.save(KEY, running);
+    reports.discard(ended);
+    assertEquals(Map.of(KEY, running), UnsentReports.open(directory).loaded());
   }
 
   @Test
   void one_that_was_half_written_is_none() throws IOException {
     Files.writeString(directory.resolve("u1.json"), "{\"status\": {");
-    assertEquals(Map.of(), UnsentReports.open(directory).found());
+    assertEquals(Map.of(), UnsentReports.open(directory).loaded());
   }
 }

@@ -37,7 +37,7 @@ final class ProberTest {
       if (exitCode < 0) {
         throw new IOException("no such runtime");
       }
-      return new Commands.Result(exitCode, "exit " + exitCode);
+      return new ContainerExec.Result(exitCode, "exit " + exitCode);
     }, drive::now, new Random(1), drive);
   }
 
@@ -59,8 +59,8 @@ final class ProberTest {
   }
 
   private void begin(Prober prober, ObjectNode pod, Instant since) {
-    prober.begin(Pod.of(pod), RunSpec.of(Pod.of(pod)).containers().getFirst(), "id", "10.0.0.7", since, this::receive,
-        (reason, message) -> said.add(reason + ": " + message));
+    prober.startProbing(Pod.of(pod), RunSpec.of(Pod.of(pod)).containers().getFirst(), "id", "10.0.0.7", since,
+        this::receive, (reason, message) -> said.add(reason + ": " + message));
   }
 
   private void receive(Signal signal) {
@@ -112,7 +112,7 @@ final class ProberTest {
     pod.withObject("/metadata").put("namespace", "ns").put("uid", "u");
     begin(prober, pod, drive.now());
     received(15);
-    prober.end("id");
+    prober.stopProbing("id");
     exitCodes.put("readiness", 1);
     begin(prober, pod, drive.now());
     received(5);
@@ -195,7 +195,7 @@ final class ProberTest {
         + probe("readiness", ", 'failureThreshold': 1")), drive.now());
     received(5);
     exitCodes.putAll(Map.of("liveness", 1, "readiness", 1));
-    prober.ending("id");
+    prober.keepOnlyReadiness("id");
     assertEquals("10 readiness, Unhealthy: Readiness probe failed: exit 1, ready false", received(10));
   }
 
@@ -205,7 +205,7 @@ final class ProberTest {
     var prober = prober();
     begin(prober, pod(probe("readiness", "")), drive.now());
     received(0);
-    prober.end("id");
+    prober.stopProbing("id");
     assertEquals("", received(60));
     assertTrue(drive.isIdle());
   }

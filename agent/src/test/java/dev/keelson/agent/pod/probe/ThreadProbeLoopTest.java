@@ -66,19 +66,20 @@ final class ThreadProbeLoopTest {
   @Test
   void a_probe_that_hangs_holds_up_nobody() throws Exception {
     var hanging = new CountDownLatch(1);
-    Commands commands = (container, _, _) -> {
+    ContainerExec commands = (container, _, _) -> {
       if (container.equals("hangs")) {
         hanging.await();
       }
-      return new Commands.Result(0, "");
+      return new ContainerExec.Result(0, "");
     };
     try (var prober = Prober.start(commands, () -> Instant.EPOCH, new Random(1))) {
       var received = new CompletableFuture<Signal>();
       var pod = Pod.of(TestServers.json(
           "{'spec': {'containers': [{'name': 'c', 'readinessProbe': {'exec': {'command': ['x']}}}]}}"));
       var container = RunSpec.of(pod).containers().getFirst();
-      prober.begin(pod, container, "hangs", TestServers.HOST, Instant.EPOCH, _ -> { }, (_, _) -> { });
-      prober.begin(pod, container, "answers", TestServers.HOST, Instant.EPOCH, received::complete, (_, _) -> { });
+      prober.startProbing(pod, container, "hangs", TestServers.HOST, Instant.EPOCH, _ -> { }, (_, _) -> { });
+      prober.startProbing(pod, container, "answers", TestServers.HOST, Instant.EPOCH, received::complete,
+          (_, _) -> { });
       assertEquals(new Signal.Probed("c", true), await(received));
     } finally {
       hanging.countDown();

@@ -36,7 +36,7 @@ final class ManifestTest {
       """;
 
   private static ObjectNode pod(String text) throws BadManifest {
-    return Manifest.pod(TextFile.decodeLeniently("", text.getBytes(StandardCharsets.UTF_8)).text(), "/etc/web.yaml",
+    return Manifest.parse(TextFile.decodeLeniently("", text.getBytes(StandardCharsets.UTF_8)).text(), "/etc/web.yaml",
         "node1", _ -> {}).tree();
   }
 
@@ -57,9 +57,9 @@ final class ManifestTest {
   @Test
   void dropped_resources_cause_a_warning() throws Exception {
     var warnings = new ArrayList<String>();
-    var _ = Manifest.pod(WEB, "web.yaml", "node1", warnings::add);
+    var _ = Manifest.parse(WEB, "web.yaml", "node1", warnings::add);
     assertEquals(List.of(), warnings);
-    var _ = Manifest.pod(WEB + "  resources: {limits: {cpu: 1}}\n", "web.yaml", "node1", warnings::add);
+    var _ = Manifest.parse(WEB + "  resources: {limits: {cpu: 1}}\n", "web.yaml", "node1", warnings::add);
     assertTrue(warnings.getFirst().startsWith("spec.resources has no effect"), warnings::toString);
   }
 
@@ -114,7 +114,7 @@ final class ManifestTest {
   @Test
   void utf16_gives_the_same_pod() throws Exception {
     assertEquals(pod(WEB),
-        Manifest.pod(TextFile.decode("/etc/web.yaml", WEB.getBytes(UTF_16)), "node1", _ -> {}).tree());
+        Manifest.parse(TextFile.decode("/etc/web.yaml", WEB.getBytes(UTF_16)), "node1", _ -> {}).tree());
   }
 
   @ParameterizedTest
@@ -124,7 +124,7 @@ final class ManifestTest {
   void an_error_names_file_line_and_cause(String right, String wrong, int line, String cause) {
     var file = new TextFile("web.yaml", WEB.replaceFirst(right, wrong));
     var message = String.valueOf(
-        assertThrows(IOException.class, () -> Manifest.pod(file, "node1", _ -> {})).getMessage());
+        assertThrows(IOException.class, () -> Manifest.parse(file, "node1", _ -> {})).getMessage());
     assertTrue(message.startsWith("web.yaml, line " + line + ": ") && message.contains(cause), message);
   }
 }

@@ -65,7 +65,7 @@ final class StaticPodsTest {
   void a_pod_of_the_api_is_no_static_one_whatever_it_says() {
     var pod = JsonNodeFactory.instance.objectNode();
     pod.putObject("metadata").putObject("annotations").put("kubernetes.io/config.source", "file").put("a", "b");
-    StaticPods.removeMirrorMark(Pod.of(pod));
+    StaticPods.removeSourceAnnotation(Pod.of(pod));
     assertEquals("{\"metadata\":{\"annotations\":{\"a\":\"b\"}}}", pod.toString());
   }
 
@@ -111,19 +111,19 @@ final class StaticPodsTest {
   void a_slip_of_the_pen_ends_nothing() throws Exception {
     save(POD.formatted("one"));
     var files = new ManifestDirectory(directory, "n1");
-    var before = files.look();
+    var before = files.scan();
     save("{\"half\": ");
-    assertEquals(before, files.look());
-    assertEquals(before, files.look());
+    assertEquals(before, files.scan());
+    assertEquals(before, files.scan());
     Files.delete(directory.resolve("web.json"));
-    assertTrue(files.look().isEmpty());
+    assertTrue(files.scan().isEmpty());
   }
 
   @Test
   void the_api_has_a_copy_that_comes_back() throws Exception {
     save(POD.formatted("one"));
     try (var informer = TypedInformer.start(api, Pod.TYPE, Selection.ALL, new Random(1))) {
-      informer.listen(mirrors::changed);
+      informer.listen(mirrors::mirrorChanged);
       pods.start(this::changed);
       report("Running", false);
       var first = reportedUid("");

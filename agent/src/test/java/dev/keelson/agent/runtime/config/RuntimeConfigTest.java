@@ -134,10 +134,10 @@ final class RuntimeConfigTest {
     var pod = pod(spec);
     var container = pod.spec().containers().get(0);
     var namespaces =
-        Namespaces.of(pod.spec(), SandboxConfig.withUsers(sandbox(spec), 1L << 31, 65_536), Optional.empty());
+        Namespaces.of(pod.spec(), SandboxConfig.withUserNamespace(sandbox(spec), 1L << 31, 65_536), Optional.empty());
     var directory = new MountPoint("/v", "/pods/u1/x", false, false, MountPropagationMode.NONE);
     var config = new ContainerRequest(pod, container, 0, "sha256:1", Map.of(),
-        List.of(directory, directory.from(new MountPoint.ImageSource("sha256:2", "etc")))).config(
+        List.of(directory, directory.withImage(new MountPoint.ImageSource("sha256:2", "etc")))).config(
             SecurityOptions.of(namespaces, pod, container, ROOTS, false), ContainerResources.of(pod, container, 1));
     var users = config.getLinux().getSecurityContext().getNamespaceOptions().getUsernsOptions();
     assertEquals(1L << 31, Integer.toUnsignedLong(users.getUids(0).getHostId()));

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 /** Each request takes as long as the retries may fail. */
 final class RetriesTest {
   private int requests;
-  private final Retries retries = new Retries(() -> Instant.EPOCH.plus(Retries.FAILING_MAX.multipliedBy(requests)));
+  private final Retries retries = new Retries(() -> Instant.EPOCH.plus(Retries.RETRY_TIMEOUT.multipliedBy(requests)));
 
   private void failWith(Status... statuses) throws CriFailure, InterruptedException {
-    retries.until("stop container c", () -> {
+    retries.untilSuccess("stop container c", () -> {
       if (++requests <= statuses.length) {
         throw new CriFailure(statuses[requests - 1].asRuntimeException());
       }

@@ -46,7 +46,7 @@ final class DropInsTest {
 
   private String dump(ContainerdConfig config) throws IOException, InterruptedException {
     var file = Files.writeString(root.resolve("config.toml"), config.toml(true));
-    return Tools.HERE.run("containerd", "--config", file.toString(), "config", "dump");
+    return Tools.HOST.run("containerd", "--config", file.toString(), "config", "dump");
   }
 
   @Test

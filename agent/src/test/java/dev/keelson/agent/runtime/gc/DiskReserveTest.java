@@ -22,10 +22,10 @@ final class DiskReserveTest {
   void a_full_disk_gets_the_reserve_back_piece_by_piece() throws IOException {
     var reserve = new DiskReserve(disk.resolve("reserve"));
     reserve.adjust(DiskReserve.REFILL_BYTES_MIN);
-    assertEquals((long) DiskReserve.PIECES * DiskReserve.PIECE_BYTES, reserved());
-    for (int left = DiskReserve.PIECES - 1; left >= 0; left--) {
+    assertEquals((long) DiskReserve.FILE_COUNT * DiskReserve.FILE_BYTES, reserved());
+    for (int left = DiskReserve.FILE_COUNT - 1; left >= 0; left--) {
       reserve.adjust(0);
-      assertEquals((long) left * DiskReserve.PIECE_BYTES, reserved());
+      assertEquals((long) left * DiskReserve.FILE_BYTES, reserved());
     }
     reserve.adjust(0);
     assertEquals(0, reserved());
@@ -36,7 +36,7 @@ final class DiskReserveTest {
     var directory = Files.createDirectory(disk.resolve("reserve"));
     Files.createFile(directory.resolve("0"));
     new DiskReserve(directory).adjust(DiskReserve.REFILL_BYTES_MIN);
-    assertEquals((long) DiskReserve.PIECES * DiskReserve.PIECE_BYTES, reserved());
+    assertEquals((long) DiskReserve.FILE_COUNT * DiskReserve.FILE_BYTES, reserved());
   }
 
   @Test
@@ -45,7 +45,7 @@ final class DiskReserveTest {
     reserve.adjust(DiskReserve.REFILL_BYTES_MIN - 1);
     assertEquals(0, reserved());
     reserve.adjust(DiskReserve.REFILL_BYTES_MIN);
-    reserve.adjust(DiskReserve.PIECE_BYTES);
-    assertEquals((long) DiskReserve.PIECES * DiskReserve.PIECE_BYTES, reserved());
+    reserve.adjust(DiskReserve.FILE_BYTES);
+    assertEquals((long) DiskReserve.FILE_COUNT * DiskReserve.FILE_BYTES, reserved());
   }
 }

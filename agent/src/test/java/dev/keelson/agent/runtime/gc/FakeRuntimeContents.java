@@ -12,24 +12,24 @@ import java.util.Set;
 
 /** A runtime that writes down what it is asked to do, and makes new logs. */
 public final class FakeRuntimeContents implements RuntimeContents {
-  final List<KeptContainer> containers = new ArrayList<>();
-  final List<KeptSandbox> sandboxes = new ArrayList<>();
-  final List<KeptImage> images = new ArrayList<>();
+  final List<ContainerInfo> containers = new ArrayList<>();
+  final List<SandboxInfo> sandboxes = new ArrayList<>();
+  final List<ImageInfo> images = new ArrayList<>();
   final List<String> asked = new ArrayList<>();
   boolean refuses;
 
   @Override
-  public List<KeptContainer> containers() {
+  public List<ContainerInfo> containers() {
     return List.copyOf(containers);
   }
 
   @Override
-  public List<KeptSandbox> sandboxes() {
+  public List<SandboxInfo> sandboxes() {
     return List.copyOf(sandboxes);
   }
 
   @Override
-  public List<KeptImage> images() {
+  public List<ImageInfo> images() {
     return List.copyOf(images);
   }
 
@@ -73,7 +73,7 @@ public final class FakeRuntimeContents implements RuntimeContents {
     }
   }
 
-  public static KeptContainer container(String id, boolean running, long createdSecond, Path log) {
-    return new KeptContainer(id, "pod", "c", running, Instant.ofEpochSecond(createdSecond), Set.of("image"), log);
+  public static ContainerInfo container(String id, boolean running, long createdSecond, Path log) {
+    return new ContainerInfo(id, "pod", "c", running, Instant.ofEpochSecond(createdSecond), Set.of("image"), log);
   }
 }

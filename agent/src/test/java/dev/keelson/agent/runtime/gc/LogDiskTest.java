@@ -2,7 +2,7 @@ package dev.keelson.agent.runtime.gc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.agent.linux.Space;
+import dev.keelson.agent.linux.FileSystemSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,8 +26,8 @@ final class LogDiskTest {
 
   /** Of 1,000 bytes, of which each file takes 10. */
   private LogDisk disk(long threshold) {
-    return new LogDisk(logs, _ -> new Space(1_000, 1_000 - usedByOthers - 10L * files().size(), 0, 0), _ -> threshold,
-        problem -> reported.add(problem.isPresent()));
+    return new LogDisk(logs, _ -> new FileSystemSize(1_000, 1_000 - usedByOthers - 10L * files().size(), 0, 0),
+        _ -> threshold, problem -> reported.add(problem.isPresent()));
   }
 
   @Test

@@ -46,10 +46,10 @@ final class LogLinksTest {
 
   @Test
   void it_goes_with_its_log() throws IOException {
-    links.removeDead();
+    links.removeDangling();
     links.add(pod("web"), "c", "0af3", log);
     links.add(pod("gone"), "c", "0af4", log.resolveSibling("1.log"));
-    links.removeDead();
+    links.removeDangling();
     assertEquals(List.of("web_ns_c-0af3.log"), names());
   }
 

@@ -32,36 +32,36 @@ final class PullRecordsTest {
   @Test
   void an_image_needs_the_credentials_that_pulled_it_until_it_is_pulled_without() throws Exception {
     pull();
-    assertFalse(records().isOpen(IMAGE));
+    assertFalse(records().isUnrestricted(IMAGE));
     assertTrue(records().allows(IMAGE, NAME, List.of(ANN)));
     assertFalse(records().allows(IMAGE, NAME, List.of(ANN.toBuilder().setPassword("guess").build())));
     assertFalse(records().allows(IMAGE, ImageName.of("sha256:1"), List.of(ANN)));
     assertFalse(records().allows(IMAGE, NAME, List.of()));
-    records().open(IMAGE, NAME);
+    records().recordAnonymousPull(IMAGE, NAME);
     assertTrue(records().allows(IMAGE, NAME, List.of()));
   }
 
   @Test
   void an_image_that_was_open_stays_so() throws Exception {
     var marker = records().begin(NAME, () -> List.of(IMAGE));
-    assertTrue(records().isOpen(IMAGE));
+    assertTrue(records().isUnrestricted(IMAGE));
     records().finish(marker, IMAGE, ANN);
-    assertTrue(records().isOpen(IMAGE));
+    assertTrue(records().isUnrestricted(IMAGE));
   }
 
   @Test
   void an_interrupted_pull_does_not_leave_an_open_image() throws Exception {
     var _ = records().begin(NAME, List::of);
-    assertFalse(records().isOpen(IMAGE));
+    assertFalse(records().isUnrestricted(IMAGE));
     pull(IMAGE);
-    assertFalse(records().isOpen(IMAGE));
-    assertTrue(records().isOpen(IMAGE.toBuilder().setId("sha256:2").build()), "the old marker is gone");
+    assertFalse(records().isUnrestricted(IMAGE));
+    assertTrue(records().isUnrestricted(IMAGE.toBuilder().setId("sha256:2").build()), "the old marker is gone");
   }
 
   @Test
   void nor_does_a_pull_whose_response_is_lost() throws Exception {
     records().fail(records().begin(NAME, List::of), Optional.of(IMAGE));
-    assertFalse(records().isOpen(IMAGE) || records().allows(IMAGE, NAME, List.of()));
+    assertFalse(records().isUnrestricted(IMAGE) || records().allows(IMAGE, NAME, List.of()));
   }
 
   @Test
@@ -69,19 +69,19 @@ final class PullRecordsTest {
     var imported = Image.newBuilder().setId("sha256:2").addRepoTags("registry.test/app:2").build();
     var _ = records().begin(NAME, List::of);
     var _ = records().begin(ImageName.of("registry.test/app:2"), List::of);
-    assertFalse(records().isOpen(imported));
+    assertFalse(records().isUnrestricted(imported));
 
     records().recover(name -> Optional.of(IMAGE).filter(image -> image.getRepoTagsList().contains(name)));
-    assertTrue(records().isOpen(imported));
-    assertFalse(records().isOpen(IMAGE) || records().allows(IMAGE, NAME, List.of(ANN)));
+    assertTrue(records().isUnrestricted(imported));
+    assertFalse(records().isUnrestricted(IMAGE) || records().allows(IMAGE, NAME, List.of(ANN)));
   }
 
   @Test
   void a_record_goes_after_its_image() throws Exception {
     pull();
     records().fail(records().begin(NAME, () -> List.of(IMAGE)), Optional.empty());
-    assertFalse(records().isOpen(IMAGE));
+    assertFalse(records().isUnrestricted(IMAGE));
     records().fail(records().begin(NAME, List::of), Optional.empty());
-    assertTrue(records().isOpen(IMAGE));
+    assertTrue(records().isUnrestricted(IMAGE));
   }
 }

@@ -61,7 +61,7 @@ final class RegistriesTest {
 
   @Test
   void the_format_of_k3s_is_read_also_as_windows_saves_it() throws IOException {
-    var identity = NodeCredentials.serving(new Issuer(InstantSource.system(), new SecureRandom()), "m",
+    var identity = NodeCredentials.selfSigned(new Issuer(InstantSource.system(), new SecureRandom()), "m",
         new ServingNames(List.of("m.test"), List.of()), Duration.ofDays(1));
     var authority = Files.writeString(directory.resolve("ca.pem"), Certificates.pem(identity.chain()));
     var registries = read(SAMPLE.getBytes(StandardCharsets.UTF_8));

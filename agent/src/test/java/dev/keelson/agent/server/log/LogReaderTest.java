@@ -59,7 +59,7 @@ final class LogReaderTest {
     }
 
     @Override
-    public boolean stays(Duration pause) {
+    public boolean staysConnected(Duration pause) {
       var next = events.poll();
       try {
         if (next != null) {

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.agent.server.stream.StreamProxy.Ends;
+import dev.keelson.agent.server.stream.StreamProxy.StreamOptions;
 import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.serving.grpc.CallMetrics;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 final class StreamProxyTest {
   private static final int READ_MILLIS_MAX = 60_000;
-  private static final Ends ALL = new Ends(true, true, true, false);
+  private static final StreamOptions ALL = new StreamOptions(true, true, true, false);
 
   private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final FakeRuntime runtime = new FakeRuntime();
@@ -250,9 +250,9 @@ final class StreamProxyTest {
         head.append(receive(socket, 1));
       }
       var streams = new SpdyStreams(socket.getInputStream(), socket.getOutputStream());
-      streams.begin("stdout");
-      int error = streams.begin("error");
-      streams.begin("stderr");
+      streams.openStream("stdout");
+      int error = streams.openStream("error");
+      streams.openStream("stderr");
 
       var received = new ArrayList<String>();
       for (var data = streams.next(); data.isPresent(); data = streams.next()) {

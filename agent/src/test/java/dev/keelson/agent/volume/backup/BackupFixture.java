@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.Privilege;
 import dev.keelson.agent.linux.tool.Tools;
-import dev.keelson.agent.pod.probe.Commands;
-import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.agent.pod.probe.ContainerExec;
+import dev.keelson.agent.volume.home.VolumeHomes;
 import dev.keelson.base.file.SearchPath;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.io.Closeable;
@@ -29,12 +29,12 @@ final class BackupFixture implements PodControl, Closeable {
   final Path root;
   final Path data;
   final Path base;
-  final Homes homes;
+  final VolumeHomes homes;
   final Pod pod = pod();
   final List<String> events = new CopyOnWriteArrayList<>();
   /** Plain files, which always appear frozen and list this process, unless a test replaces it. */
   Path cgroup;
-  Commands commands = this::runHere;
+  ContainerExec commands = this::runHere;
 
   BackupFixture(Path directory, String type) throws Exception {
     assumeTrue(Privilege.mounts() && Files.exists(Path.of("/dev/loop-control")), "needs root and loop devices");
@@ -43,10 +43,10 @@ final class BackupFixture implements PodControl, Closeable {
     }
     var image = directory.resolve("image").toString();
     root = Files.createDirectory(directory.resolve("node"));
-    Tools.HERE.run("truncate", "--size=1G", image);
-    Tools.HERE.run("mkfs." + type, "-q", image);
-    Tools.HERE.run("mount", "-o", "loop", image, root.toString());
-    homes = new Homes(root.resolve("volumes"));
+    Tools.HOST.run("truncate", "--size=1G", image);
+    Tools.HOST.run("mkfs." + type, "-q", image);
+    Tools.HOST.run("mount", "-o", "loop", image, root.toString());
+    homes = new VolumeHomes(root.resolve("volumes"));
     data = Files.createDirectories(homes.home(VOLUME));
     base = Files.createDirectory(root.resolve("repositories"));
     var links = Files.createDirectories(root.resolve("pods/uid/volumes/kubernetes.io~local-volume"));
@@ -85,12 +85,12 @@ final class BackupFixture implements PodControl, Closeable {
     }
   }
 
-  private Commands.Result runHere(String id, List<String> command, Duration timeout)
+  private ContainerExec.Result runHere(String id, List<String> command, Duration timeout)
       throws IOException, InterruptedException {
     events.add(command.getLast());
     var process = new ProcessBuilder(command).directory(data.toFile()).start();
     assertTrue(process.waitFor(timeout), "the hook in " + id + " is stuck");
-    return new Commands.Result(process.exitValue(), "");
+    return new ContainerExec.Result(process.exitValue(), "");
   }
 
   @Override
@@ -109,7 +109,7 @@ final class BackupFixture implements PodControl, Closeable {
   }
 
   @Override
-  public Commands commands() {
+  public ContainerExec commands() {
     return commands;
   }
 
@@ -121,6 +121,6 @@ final class BackupFixture implements PodControl, Closeable {
 
   @Override
   public void close() throws IOException {
-    Tools.HERE.start("sh", "-c", "fsfreeze --unfreeze \"$0\"; umount --lazy \"$0\"", root.toString()).onExit().join();
+    Tools.HOST.start("sh", "-c", "fsfreeze --unfreeze \"$0\"; umount --lazy \"$0\"", root.toString()).onExit().join();
   }
 }

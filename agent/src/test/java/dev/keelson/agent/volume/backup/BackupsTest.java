@@ -12,11 +12,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.net.httpserver.HttpServer;
 import dev.keelson.agent.linux.OddTrees;
 import dev.keelson.agent.linux.tool.Tools;
-import dev.keelson.agent.pod.probe.Commands;
+import dev.keelson.agent.pod.probe.ContainerExec;
 import dev.keelson.agent.volume.jail.Jail;
 import dev.keelson.base.time.SystemTime;
-import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.JobItem;
 import dev.keelson.orchestrator.volume.data.Peer;
 import dev.keelson.orchestrator.volume.data.Repository;
 import java.io.IOException;
@@ -54,7 +54,7 @@ final class BackupsTest {
   }
 
   private static Job job(Repository repository, String password, String... snapshots) {
-    return new Job("job", Job.Kind.BACKUP, "", List.of(new Item(VOLUME, 0, false, VOLUME, password,
+    return new Job("job", Job.Kind.BACKUP, "", List.of(new JobItem(VOLUME, 0, false, VOLUME, password,
         List.of(snapshots))), repository, Peer.NONE);
   }
 
@@ -83,7 +83,7 @@ final class BackupsTest {
   }
 
   private static void fill(Path data) throws Exception {
-    Tools.HERE.run("sh", "-ec", """
+    Tools.HOST.run("sh", "-ec", """
         cd "$0"
         mkdir sub; echo text >sub/file; ln sub/file hard; ln -s ../outside link; mkfifo -m 662 pipe
         chown 12:34 . hard; chmod 2750 . hard""", data.toString());
@@ -91,7 +91,7 @@ final class BackupsTest {
   }
 
   private static List<String> listing(Path data) throws Exception {
-    return Tools.HERE.run("find", data.toString(), "!", "-name", "[az]", "-printf", "%P %M %U:%G %n %l %T@\\n").lines()
+    return Tools.HOST.run("find", data.toString(), "!", "-name", "[az]", "-printf", "%P %M %U:%G %n %l %T@\\n").lines()
         .sorted().toList();
   }
 
@@ -108,7 +108,7 @@ final class BackupsTest {
       fails("wrong password", () -> backups.backup(job(at(node.base), "other"), _ -> { }));
       fails("create or mount it", () -> backups.backup(job(at(node.root.resolve("none")), "secret"), _ -> { }));
       fails("malformed", () -> backups.forget(job(node, "latest")));
-      Tools.HERE.run("fallocate", "--length=600M", node.root + "/ballast");
+      Tools.HOST.run("fallocate", "--length=600M", node.root + "/ballast");
       fails("too full", () -> backup(node, id));
       assertEquals(1, count(node, "snapshots"));
 
@@ -151,7 +151,7 @@ final class BackupsTest {
   void writes_through_memory_reach_this_backup_and_the_next() throws Exception {
     try (var node = new BackupFixture(directory, "ext4")) {
       // Pages of a tmpfs are never written back, so no write through the mapping sets a timestamp again.
-      Tools.HERE.run("mount", "-t", "tmpfs", "tmpfs", node.data.toString());
+      Tools.HOST.run("mount", "-t", "tmpfs", "tmpfs", node.data.toString());
       var file = Files.writeString(node.data.resolve("file"), "0");
       String first;
       try (var arena = Arena.ofShared();
@@ -161,7 +161,7 @@ final class BackupsTest {
         node.hook("pre", "write");
         node.commands = (_, _, _) -> {
           memory.fill((byte) '2');
-          return new Commands.Result(0, "");
+          return new ContainerExec.Result(0, "");
         };
         first = backup(node);
         memory.fill((byte) '3');

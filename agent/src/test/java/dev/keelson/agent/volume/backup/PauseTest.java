@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.agent.pod.probe.Commands;
+import dev.keelson.agent.pod.probe.ContainerExec;
 import dev.keelson.agent.volume.jail.Jail;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,7 +98,7 @@ final class PauseTest {
     var timeouts = new CopyOnWriteArrayList<Duration>();
     node.commands = (_, _, timeout) -> {
       timeouts.add(timeout);
-      return new Commands.Result(0, "");
+      return new ContainerExec.Result(0, "");
     };
     node.hook("pre", "true");
     List.of("pre.", "post.").forEach(phase -> BackupFixture.annotate(node.pod, phase, "timeout", "1000h"));
@@ -113,10 +113,10 @@ final class PauseTest {
 
   @Test
   void a_pod_can_shorten_its_pause_and_a_long_one_is_reported() {
-    node.pod.editMetadata().editAnnotations().put(Pause.LIMIT, "1s");
+    node.pod.editMetadata().editAnnotations().put(Pause.LIMIT_ANNOTATION, "1s");
     BackupFixture.fails("resumed after 1s", () -> run(() -> new CountDownLatch(1).await()));
     assertEquals(Optional.empty(), Pause.warningFor(Duration.ofSeconds(19)));
-    assertTrue(Pause.warningFor(Duration.ofSeconds(20)).orElseThrow().contains(Pause.LIMIT));
+    assertTrue(Pause.warningFor(Duration.ofSeconds(20)).orElseThrow().contains(Pause.LIMIT_ANNOTATION));
   }
 
   @Test
@@ -129,7 +129,7 @@ final class PauseTest {
     node.commands = (_, _, _) -> {
       began.countDown();
       released.await();
-      return new Commands.Result(0, "");
+      return new ContainerExec.Result(0, "");
     };
     var limit = Duration.ofMinutes(1);
     try {

@@ -35,7 +35,7 @@ final class JailTest {
     var data = Files.createDirectory(directory.resolve("data"));
     Files.writeString(data.resolve("file"), "inside\n");
     Files.createSymbolicLink(data.resolve("link"), Files.writeString(directory.resolve("other"), "outside\n"));
-    Tools.HERE.run("mknod", data.resolve("null").toString(), "c", "1", "3");
+    Tools.HOST.run("mknod", data.resolve("null").toString(), "c", "1", "3");
     return new Jail(directory)
         .start(List.of(new Bind(data, "/data", false)), Map.of("A", "given"), List.of("sh", "-c", script));
   }

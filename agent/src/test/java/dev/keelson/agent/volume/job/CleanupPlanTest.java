@@ -25,10 +25,10 @@ final class CleanupPlanTest {
       "MOVE,    DONE,      b, true,  t,   INCOMING, true,  SET_ASIDE",
       "MOVE,    DONE,      b, true,  old, PARTIAL,  true,  DELETE"})
   void data_is_deleted_only_if_another_copy_is_known_to_be_valid(String kind, Phase phase, String node,
-      boolean isHere, String id, Spare.Role role, boolean hasHome, CleanupPlan.Action expected) {
+      boolean isHere, String id, TransferCopy.Role role, boolean hasHome, CleanupPlan.Action expected) {
     var work = kind.equals("MOVE") ? new Transfer.Move() : new Transfer.Restore("v", List.of());
-    var transfer = Transfer.begin("t", work, "a", "b", "").in(phase);
+    var transfer = Transfer.begin("t", work, "a", "b", "").inPhase(phase);
     var plan = new CleanupPlan(Optional.of(transfer), node, isHere);
-    assertEquals(expected, plan.of(new Spare("v", id, role), hasHome));
+    assertEquals(expected, plan.actionFor(new TransferCopy("v", id, role), hasHome));
   }
 }

@@ -3,8 +3,8 @@ package dev.keelson.agent.volume.job;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.JobItem;
 import dev.keelson.orchestrator.volume.data.Peer;
 import dev.keelson.orchestrator.volume.data.Repository;
 import java.util.Collections;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class JobRulesTest {
   private static Set<String> locks(Job.Kind kind) {
-    var item = new Item("v", 0, false, "v", "", List.of());
+    var item = new JobItem("v", 0, false, "v", "", List.of());
     return JobRules.locks(new Job("j", kind, "t", List.of(item), Repository.NONE, Peer.NONE));
   }
 

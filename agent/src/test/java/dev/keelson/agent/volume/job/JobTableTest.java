@@ -9,7 +9,7 @@ import dev.keelson.base.worker.SteppedWorkers;
 import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobState;
-import dev.keelson.orchestrator.volume.data.Loss;
+import dev.keelson.orchestrator.volume.data.LostSnapshots;
 import dev.keelson.orchestrator.volume.data.Peer;
 import dev.keelson.orchestrator.volume.data.Repository;
 import java.io.IOException;
@@ -80,11 +80,12 @@ final class JobTableTest {
 
   @Test
   void a_lost_snapshot_is_in_the_results_of_the_failure() throws Exception {
-    var loss = new Loss(List.of("s"), "damaged", "1/1");
+    var loss = new LostSnapshots(List.of("s"), "damaged", "1/1");
     var table = new JobTable((_, _) -> {
       throw new SnapshotLost("damaged", loss);
     }, now::get, workers);
-    assertEquals(new JobState(JobState.State.FAILED, "damaged", Map.of(Loss.RESULT, RecordJson.write(loss).toString())),
+    assertEquals(new JobState(JobState.State.FAILED, "damaged",
+        Map.of(LostSnapshots.RESULT, RecordJson.write(loss).toString())),
         await(table, "a"));
   }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.agent.sample.MemoryApi;
-import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.agent.volume.home.VolumeHomes;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.object.ObjectKey;
 import java.nio.file.Path;
@@ -23,17 +23,20 @@ final class LocalVolumesTest {
         'volume.kubernetes.io/storage-provisioner': 'local.keelson.dev', 'volume.kubernetes.io/selected-node': 'n1'}},
        'spec': {'storageClassName': 'local'}}""";
 
-  /** There are more bad claims than workers. A uid with a zero byte makes {@code Path} throw an unchecked exception. */
+  /**
+   * There are more bad claims than workers. A uid with a zero byte makes {@code DocumentPath} throw an unchecked
+   * exception.
+   */
   @Test
   @Timeout(120)
   void claims_that_fail_unexpectedly_get_events_and_stop_no_other(@TempDir Path directory) throws InterruptedException {
     var reader = new MemoryApi();
     var events = new LinkedBlockingQueue<String>();
     var api = new FakeApi();
-    var homes = new Homes(directory);
-    var provisioner = new Provisioner(api, api, "n1", homes, new NodeRoom(api, Optional::empty, homes),
+    var homes = new VolumeHomes(directory);
+    var provisioner = new Provisioner(api, api, "n1", homes, new CapacityPublisher(api, Optional::empty, homes),
         (about, _, reason, _) -> events.add(ObjectKey.of(about).name() + " " + reason));
-    provisioner.offer();
+    provisioner.ensureStorageClass();
     try (var _ = new LocalVolumes(reader, provisioner, InstantSource.system(), new Random(1))) {
       var expected = new HashSet<String>();
       for (int i = 0; i < 8; i++) {

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.linux.FakeLinux;
 import dev.keelson.agent.pod.environment.FakeApi;
 import dev.keelson.agent.volume.files.Permissions;
-import dev.keelson.agent.volume.home.Homes;
+import dev.keelson.agent.volume.home.VolumeHomes;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.object.ObjectKey;
@@ -49,12 +49,12 @@ final class ProvisionerTest {
   void place(@TempDir Path made) throws IOException {
     directory = made.toRealPath();
     provisioner = at(directory);
-    provisioner.offer();
+    provisioner.ensureStorageClass();
   }
 
   private Provisioner at(Path place) {
-    var homes = new Homes(place, place.resolve("pods"), new FakeLinux());
-    return new Provisioner(api, api, "n1", homes, new NodeRoom(api, Optional::empty, homes),
+    var homes = new VolumeHomes(place, place.resolve("pods"), new FakeLinux());
+    return new Provisioner(api, api, "n1", homes, new CapacityPublisher(api, Optional::empty, homes),
         (_, _, reason, message) -> events.add(reason + ": " + message));
   }
 
@@ -64,13 +64,13 @@ final class ProvisionerTest {
 
   @Test
   void the_class_is_the_usual_one_unless_there_is_another() {
-    provisioner.offer();
+    provisioner.ensureStorageClass();
     var own = api.get(ResourceTypes.STORAGE_CLASSES, ObjectKey.of("local"));
     assertEquals("WaitForFirstConsumer", own.path("volumeBindingMode").asText());
     assertTrue(LocalVolume.isDefaultClass(StorageClass.of(own)));
     api.without(ResourceTypes.STORAGE_CLASSES, "", "local").with(ResourceTypes.STORAGE_CLASSES,
         "{'metadata': {'name': 'x', 'annotations': {'storageclass.kubernetes.io/is-default-class': 'true'}}}");
-    provisioner.offer();
+    provisioner.ensureStorageClass();
     assertFalse(LocalVolume.isDefaultClass(StorageClass.of(api.get(ResourceTypes.STORAGE_CLASSES,
         ObjectKey.of("local")))));
   }
@@ -78,8 +78,8 @@ final class ProvisionerTest {
   @Test
   void a_claim_gets_a_directory_of_the_node_where_its_pod_goes() throws Exception {
     var claim = FakeApi.json(CLAIM.formatted("n1", "Filesystem"));
-    provisioner.make(PersistentVolumeClaim.of(claim));
-    provisioner.make(PersistentVolumeClaim.of(claim));
+    provisioner.provision(PersistentVolumeClaim.of(claim));
+    provisioner.provision(PersistentVolumeClaim.of(claim));
     assertEquals(0777, Permissions.of(directory.resolve("pvc-c1")));
     assertEquals(List.of("ProvisioningSucceeded: Successfully provisioned volume pvc-c1"), events);
     assertEquals(FakeApi.json("""
@@ -94,16 +94,16 @@ final class ProvisionerTest {
 
   @Test
   void claims_of_other_nodes_and_devices_get_nothing() throws Exception {
-    provisioner.make(PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n2", "Filesystem"))));
+    provisioner.provision(PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n2", "Filesystem"))));
     assertEquals(List.of(), events);
-    provisioner.make(PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n1", "Block"))));
+    provisioner.provision(PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n1", "Block"))));
     assertEquals(List.of("ProvisioningFailed: volumes of the class local are directories, not block devices"), events);
     assertEquals(List.of(), volumes());
   }
 
   @Test
   void what_its_claim_has_left_is_deleted_with_its_data() throws Exception {
-    provisioner.make(PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n1", "Filesystem"))));
+    provisioner.provision(PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n1", "Filesystem"))));
     var data = directory.resolve("pvc-c1/data");
     Files.writeString(data, "x");
     var volume = volumes().getFirst();
@@ -131,14 +131,14 @@ final class ProvisionerTest {
         "{'metadata': {'name': 'manual'}, 'provisioner': 'kubernetes.io/no-provisioner', 'reclaimPolicy': 'Retain'}");
     var claim = FakeApi.json(CLAIM.formatted("n1", "Filesystem"));
     claim.withObject("/spec").put("storageClassName", "absent");
-    assertThrows(Refusal.class, () -> provisioner.make(PersistentVolumeClaim.of(claim)));
+    assertThrows(Refusal.class, () -> provisioner.provision(PersistentVolumeClaim.of(claim)));
     claim.withObject("/spec").put("storageClassName", "");
-    provisioner.make(PersistentVolumeClaim.of(claim));
+    provisioner.provision(PersistentVolumeClaim.of(claim));
     claim.withObject("/spec").put("storageClassName", "manual");
-    provisioner.make(PersistentVolumeClaim.of(claim));
+    provisioner.provision(PersistentVolumeClaim.of(claim));
     claim.withObject("/spec").put("storageClassName", "local");
     claim.withObject("/metadata/annotations").put("volume.beta.kubernetes.io/storage-class", "manual");
-    provisioner.make(PersistentVolumeClaim.of(claim));
+    provisioner.provision(PersistentVolumeClaim.of(claim));
     var other = "ProvisioningFailed: storage class \"manual\" has the provisioner kubernetes.io/no-provisioner,"
         + " not local.keelson.dev";
     assertEquals(List.of("ProvisioningFailed: the claim has no storage class", other, other), events);
@@ -149,7 +149,7 @@ final class ProvisionerTest {
   void a_claim_with_an_attributes_class_is_refused() throws Exception {
     var claim = FakeApi.json(CLAIM.formatted("n1", "Filesystem"));
     claim.withObject("/spec").put("volumeAttributesClassName", "gold");
-    provisioner.make(PersistentVolumeClaim.of(claim));
+    provisioner.provision(PersistentVolumeClaim.of(claim));
     assertTrue(events.getFirst().endsWith("without volumeAttributesClassName"), events::toString);
     assertNothingWasMade();
   }
@@ -159,7 +159,7 @@ final class ProvisionerTest {
   void a_claim_that_an_empty_directory_cannot_satisfy_is_refused(String field, String named) throws Exception {
     var claim = FakeApi.json(CLAIM.formatted("n1", "Filesystem"));
     claim.withObject("/spec").putObject(field).put("name", "x");
-    provisioner.make(PersistentVolumeClaim.of(claim));
+    provisioner.provision(PersistentVolumeClaim.of(claim));
     assertTrue(events.getFirst().startsWith("ProvisioningFailed") && events.getFirst().endsWith(named),
         events::toString);
     assertNothingWasMade();
@@ -168,7 +168,7 @@ final class ProvisionerTest {
   @Test
   void an_existing_volume_never_gets_a_new_directory() throws Exception {
     api.with(ResourceTypes.PERSISTENT_VOLUMES, "{'metadata': {'name': 'pvc-c1'}}");
-    provisioner.make(PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n1", "Filesystem"))));
+    provisioner.provision(PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n1", "Filesystem"))));
     assertFalse(Files.exists(directory.resolve("pvc-c1")));
   }
 
@@ -177,11 +177,12 @@ final class ProvisionerTest {
     var claim = PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n1", "Filesystem")));
     var sized = "{'metadata': {'name': 'local'}, 'provisioner': 'local.keelson.dev', 'parameters': {'enforceSize': ";
     api.with(ResourceTypes.STORAGE_CLASSES, sized + "'yes'}}");
-    provisioner.make(claim);
+    provisioner.provision(claim);
     assertTrue(events.getFirst().endsWith("use true or false"), events::toString);
     api.with(ResourceTypes.STORAGE_CLASSES, sized + "'true'}}");
-    provisioner.homes().keepFree(all -> all);
-    assertTrue(assertThrows(IOException.class, () -> provisioner.make(claim)).toString().contains("room for 0 MiB"));
+    provisioner.homes().setReserve(all -> all);
+    assertTrue(assertThrows(IOException.class, () -> provisioner.provision(claim)).toString()
+        .contains("room for 0 MiB"));
     assertTrue(Files.exists(directory.resolve(".pending/pvc-c1")));
     assertNothingWasMade();
   }
@@ -191,13 +192,13 @@ final class ProvisionerTest {
       "1000000000 v1, 1000000000, true", "'', 0, true", "x v2, 0, true", "0 v2, 4096, false"})
   void the_room_is_published_when_it_is_invalid_or_far_off(String annotation, long room, boolean expected) {
     var node = Node.of(FakeApi.json("{'status': {'nodeInfo': {'kubeletVersion': 'v2'}}}"));
-    VolumeAnnotations.put(node, LocalStorage.ROOM, annotation);
-    assertEquals(expected, NodeRoom.isOutdated(node, room));
+    VolumeAnnotations.put(node, LocalStorage.FREE_SPACE, annotation);
+    assertEquals(expected, CapacityPublisher.isOutdated(node, room));
   }
 
   @Test
   void an_allocation_is_freed_only_if_it_is_pending_empty_and_without_a_volume() throws Exception {
-    provisioner.make(PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n1", "Filesystem"))));
+    provisioner.provision(PersistentVolumeClaim.of(FakeApi.json(CLAIM.formatted("n1", "Filesystem"))));
     var names = List.of("abandoned", "pvc-c1", "written", "retained");
     var pending = Files.createDirectory(directory.resolve(".pending"));
     for (var name : names) {

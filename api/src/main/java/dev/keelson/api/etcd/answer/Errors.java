@@ -18,7 +18,7 @@ public final class Errors {
       case Refusal.Compacted _ -> EtcdError.COMPACTED;
       case Refusal.FutureRevision _ -> EtcdError.FUTURE_REVISION;
       case Refusal.KeyNotFound _ -> EtcdError.KEY_NOT_FOUND;
-      case Refusal.AnswerTooLong(boolean done) -> done ? EtcdError.DONE_UNANSWERED : EtcdError.ANSWER_TOO_LONG;
+      case Refusal.ResponseTooLarge(boolean done) -> done ? EtcdError.DONE_UNANSWERED : EtcdError.ANSWER_TOO_LONG;
       case Refusal.TooMuchToSort _ -> EtcdError.TOO_MUCH_TO_SORT;
       case Refusal.LeaseNotFound _ -> EtcdError.LEASE_NOT_FOUND;
       case Refusal.LeaseExists _ -> EtcdError.LEASE_EXISTS;

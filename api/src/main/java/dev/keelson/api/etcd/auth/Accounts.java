@@ -9,12 +9,12 @@ import java.util.concurrent.atomic.AtomicReference;
 /** Users and roles as this member has applied them. Any thread may read; the applying thread updates them. */
 public final class Accounts implements CommitListener {
   private final Store store;
-  private final AtomicReference<AuthState> now;
+  private final AtomicReference<AuthState> current;
 
   /** Reads the current state. No entry may be applied until this is registered as a commit listener. */
   public Accounts(Store store) {
     this.store = store;
-    this.now = new AtomicReference<>(read(store));
+    this.current = new AtomicReference<>(read(store));
   }
 
   private static AuthState read(Store store) {
@@ -23,17 +23,17 @@ public final class Accounts implements CommitListener {
     }
   }
 
-  AuthState now() {
-    return now.get();
+  AuthState current() {
+    return current.get();
   }
 
   @Override
   public void authChanged(AuthState next) {
-    now.set(next);
+    current.set(next);
   }
 
   @Override
   public void replaced(long revision, long compactedTo) {
-    now.set(read(store));
+    current.set(read(store));
   }
 }

@@ -15,24 +15,24 @@ import org.slf4j.LoggerFactory;
 /** Creates and connects the authentication of one member. */
 public final class Auth implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Auth.class);
-  private static final String USUAL_ALGORITHM = "RS256";
-  private static final Duration USUAL_LIFETIME = Duration.ofMinutes(5);
+  private static final String DEFAULT_ALGORITHM = "RS256";
+  private static final Duration DEFAULT_LIFETIME = Duration.ofMinutes(5);
   private static final List<String> JWT_OPTIONS = List.of("priv-key", "pub-key", "sign-method", "ttl");
 
   private final Passwords passwords;
   private final ServerServiceDefinition service;
   private final AuthInterceptor interceptor;
-  private final RootRights rootRights;
+  private final RootCheck rootCheck;
   private final RemoteGuard remoteGuard;
   private final Logins logins;
 
   private Auth(
-      Passwords passwords, ServerServiceDefinition service, AuthInterceptor interceptor, RootRights rootRights,
+      Passwords passwords, ServerServiceDefinition service, AuthInterceptor interceptor, RootCheck rootCheck,
       RemoteGuard remoteGuard, Logins logins) {
     this.passwords = passwords;
     this.service = service;
     this.interceptor = interceptor;
-    this.rootRights = rootRights;
+    this.rootCheck = rootCheck;
     this.remoteGuard = remoteGuard;
     this.logins = logins;
   }
@@ -46,12 +46,12 @@ public final class Auth implements AutoCloseable {
       case JWT -> jwt(settings, time);
     };
     var passwords = new Passwords(settings.bcryptCost());
-    var identification = new Identification(accounts, tokens, settings.certificateNames());
+    var identification = new Authenticator(accounts, tokens, settings.certificateNames());
     var remoteGuard = new RemoteGuard(reservation, backend.store(), backend.reads());
     var service = new AuthService(backend, accounts, passwords, tokens);
     return new Auth(passwords, service.define(),
         new AuthInterceptor(accounts, identification, backend.store(), backend.reads(), remoteGuard, stale),
-        new RootRights(accounts, identification, passwords, backend.reads()), remoteGuard,
+        new RootCheck(accounts, identification, passwords, backend.reads()), remoteGuard,
         new Logins(accounts, service));
   }
 
@@ -61,11 +61,11 @@ public final class Auth implements AutoCloseable {
     if (!unknown.isEmpty()) {
       LOG.warn("--auth-token has unknown JWT options: {}; valid options are {}", unknown, JWT_OPTIONS);
     }
-    var algorithm = JWSAlgorithm.parse(options.getOrDefault("sign-method", USUAL_ALGORITHM));
+    var algorithm = JWSAlgorithm.parse(options.getOrDefault("sign-method", DEFAULT_ALGORITHM));
     Duration lifetime = options.containsKey("ttl")
-        ? GoDuration.find(options.get("ttl"))
+        ? GoDuration.tryParse(options.get("ttl"))
             .orElseThrow(() -> new IOException("--auth-token: ttl must be a duration, such as 5m"))
-        : USUAL_LIFETIME;
+        : DEFAULT_LIFETIME;
     return new JwtTokens(JwtKeys.read(algorithm, options), algorithm, lifetime, time);
   }
 
@@ -82,8 +82,8 @@ public final class Auth implements AutoCloseable {
     return passwords;
   }
 
-  public RootRights rootRights() {
-    return rootRights;
+  public RootCheck rootCheck() {
+    return rootCheck;
   }
 
   public RemoteGuard remoteGuard() {

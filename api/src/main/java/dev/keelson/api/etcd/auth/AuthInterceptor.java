@@ -38,24 +38,24 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
    * Services that need no check here. Locks and elections consist of inner calls, which are checked for the same
    * caller. Health needs no permission.
    */
-  private static final Set<String> PASSED_SERVICES = Set.of(
+  private static final Set<String> EXEMPT_SERVICES = Set.of(
       LockGrpc.SERVICE_NAME, ElectionGrpc.SERVICE_NAME, HealthGrpc.SERVICE_NAME);
 
-  private static final Set<String> PASSED_METHODS = Set.of(
+  private static final Set<String> EXEMPT_METHODS = Set.of(
       AuthGrpc.getAuthenticateMethod().getFullMethodName(), AuthGrpc.getAuthStatusMethod().getFullMethodName());
 
   private final Accounts accounts;
-  private final Identification identification;
-  private final Rules rules;
+  private final Authenticator identification;
+  private final PermissionRules rules;
   private final Reads reads;
   private final RemoteGuard remoteGuard;
   private final StaleCalls stale;
 
-  AuthInterceptor(Accounts accounts, Identification identification, Store store, Reads reads, RemoteGuard remoteGuard,
+  AuthInterceptor(Accounts accounts, Authenticator identification, Store store, Reads reads, RemoteGuard remoteGuard,
       StaleCalls stale) {
     this.accounts = accounts;
     this.identification = identification;
-    this.rules = new Rules(store, reads);
+    this.rules = new PermissionRules(store, reads);
     this.reads = reads;
     this.remoteGuard = remoteGuard;
     this.stale = stale;
@@ -64,7 +64,7 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    var listener = authenticated(call, headers, next);
+    var listener = startAuthenticated(call, headers, next);
     return isWatch(call) && remoteGuard.restricts(call.getAttributes())
         ? new ReservedWatches<>(call, listener, remoteGuard) : listener;
   }
@@ -73,14 +73,15 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
     return WatchGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName());
   }
 
-  private <Q, A> ServerCall.Listener<Q> authenticated(
+  private <Q, A> ServerCall.Listener<Q> startAuthenticated(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     var method = call.getMethodDescriptor();
     if (method.getType() == MethodDescriptor.MethodType.BIDI_STREAMING) {
       return stream(call, headers, next);
     }
     if (isExempt(method)
-        || (stale.catchUp().isCurrent() && !accounts.now().enabled() && !remoteGuard.restricts(call.getAttributes()))) {
+        || (stale.catchUp().isCurrent() && !accounts.current().enabled()
+            && !remoteGuard.restricts(call.getAttributes()))) {
       return next.startCall(call, headers);
     }
     var connection = call.getAttributes();
@@ -91,25 +92,25 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
 
   /** Repeats the check only if the accounts have changed, since a token may expire during a large snapshot. */
   private Supplier<CompletableFuture<Void>> checkAgain(Metadata headers, Attributes connection) {
-    var admitted = accounts.now();
-    return () -> accounts.now().equals(admitted)
+    var admitted = accounts.current();
+    return () -> accounts.current().equals(admitted)
         ? CompletableFuture.allOf() : checkPermission(SnapshotRequest.getDefaultInstance(), headers, connection);
   }
 
   private <Q, A> ServerCall.Listener<Q> stream(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    if (stale.catchUp().hasData() && !(accounts.now().enabled()
-        && identification.caller(headers, call.getAttributes()) instanceof Caller.Later)) {
+    if (stale.catchUp().hasData() && !(accounts.current().enabled()
+        && identification.caller(headers, call.getAttributes()) instanceof Caller.NeedsCatchUp)) {
       return startStream(call, headers, next);
     }
-    var late = new DeferredListener<>(call);
+    var deferred = new DeferredListener<>(call);
     var _ = stale.catchUp().confirm().whenComplete((_, failure) -> {
       if (stale.catchUp().hasData()) {
-        late.begin(() -> startStream(call, headers, next));
+        deferred.begin(() -> startStream(call, headers, next));
       } else {
         call.close(Errors.status(failure), new Metadata());
       }
     });
-    return late;
+    return deferred;
   }
 
   private <Q, A> ServerCall.Listener<Q> startStream(
@@ -117,15 +118,16 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
     if (isWatch(call)) { // sends its refusals within the stream
       return next.startCall(stale.watch(call, accounts), headers);
     }
-    return accounts.now().enabled() ? identified(call, headers, next) : next.startCall(call, headers);
+    return accounts.current().enabled() ? startIfAuthenticated(call, headers, next) : next.startCall(call, headers);
   }
 
   /** A stream cannot get a new token, so it keeps its user when the token expires. Permissions are the current ones. */
   @Override
-  public Function<LeaseKeepAliveRequest, CompletableFuture<Void>> ofRenewals(Metadata headers, Attributes connection) {
-    if (accounts.now().enabled() && identification.caller(headers, connection) instanceof Caller.Named opener) {
+  public Function<LeaseKeepAliveRequest, CompletableFuture<Void>> forRenewals(Metadata headers, Attributes connection) {
+    if (accounts.current().enabled()
+        && identification.caller(headers, connection) instanceof Caller.Authenticated opener) {
       return request -> guarded(request, connection,
-          () -> accounts.now().enabled() ? checkPermission(request, opener) : CompletableFuture.allOf());
+          () -> accounts.current().enabled() ? checkPermission(request, opener) : CompletableFuture.allOf());
     }
     return request -> check(request, headers, connection);
   }
@@ -142,12 +144,12 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
   }
 
   private static boolean isExempt(MethodDescriptor<?, ?> method) {
-    return PASSED_SERVICES.contains(String.valueOf(method.getServiceName()))
-        || PASSED_METHODS.contains(method.getFullMethodName());
+    return EXEMPT_SERVICES.contains(String.valueOf(method.getServiceName()))
+        || EXEMPT_METHODS.contains(method.getFullMethodName());
   }
 
   /** Starts a stream for any authenticated user. Its service checks each request separately. */
-  private <Q, A> ServerCall.Listener<Q> identified(
+  private <Q, A> ServerCall.Listener<Q> startIfAuthenticated(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     Optional<EtcdError> refusal = refusal(identification.caller(headers, call.getAttributes()));
     if (refusal.isEmpty()) {
@@ -159,28 +161,28 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
 
   private static Optional<EtcdError> refusal(Caller caller) {
     return switch (caller) {
-      case Caller.Named _ -> Optional.empty();
-      case Caller.Unknown(EtcdError why) -> Optional.of(why);
-      case Caller.Later _ -> Optional.of(EtcdError.INVALID_AUTH_TOKEN);
+      case Caller.Authenticated _ -> Optional.empty();
+      case Caller.Rejected(EtcdError why) -> Optional.of(why);
+      case Caller.NeedsCatchUp _ -> Optional.of(EtcdError.INVALID_AUTH_TOKEN);
     };
   }
 
   private CompletableFuture<Void> checkPermission(Object request, Metadata headers, Attributes connection) {
-    if (!accounts.now().enabled()) {
+    if (!accounts.current().enabled()) {
       return CompletableFuture.completedFuture(null);
     }
     return switch (identification.caller(headers, connection)) {
-      case Caller.Later _ -> reads.confirmed()
+      case Caller.NeedsCatchUp _ -> reads.barrier()
           .thenCompose(_ -> checkPermission(request, identification.caller(headers, connection)));
       case Caller known -> checkPermission(request, known);
     };
   }
 
   private CompletableFuture<Void> checkPermission(Object request, Caller caller) {
-    if (!(caller instanceof Caller.Named(String user))) {
+    if (!(caller instanceof Caller.Authenticated(String user))) {
       return Unary.refused(refusal(caller).orElse(EtcdError.PERMISSION_DENIED));
     }
-    return rules.permit(accounts.now(), user, request).thenAccept(permitted -> {
+    return rules.permit(accounts.current(), user, request).thenAccept(permitted -> {
       if (!permitted) {
         throw EtcdError.PERMISSION_DENIED.exception();
       }
@@ -194,12 +196,12 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
       if (remoteGuard.restricts(connection) && remoteGuard.isReserved(range)) {
         return Optional.of(goErrorText(RemoteGuard.REFUSED));
       }
-      if (!accounts.now().enabled()) {
+      if (!accounts.current().enabled()) {
         return Optional.empty();
       }
       Caller caller = identification.caller(headers, connection);
-      if (caller instanceof Caller.Named(String user)) {
-        return accounts.now().permits(user, Permission.Kind.READ, range)
+      if (caller instanceof Caller.Authenticated(String user)) {
+        return accounts.current().permits(user, Permission.Kind.READ, range)
             ? Optional.empty()
             : Optional.of(goErrorText(EtcdError.PERMISSION_DENIED));
       }

@@ -63,7 +63,7 @@ final class AuthService {
 
   /** Reads users and roles linearizably. */
   <A> CompletableFuture<A> readState(Function<AuthState, A> read) {
-    return backend.reads().confirmed().thenApply(_ -> read.apply(accounts.now()));
+    return backend.reads().barrier().thenApply(_ -> read.apply(accounts.current()));
   }
 
   ResponseHeader header() {
@@ -72,15 +72,15 @@ final class AuthService {
 
   private CompletableFuture<AuthenticateResponse> authenticate(AuthenticateRequest request) {
     return verify(request).thenApply(user ->
-        AuthenticateResponse.newBuilder().setHeader(header()).setToken(tokens.issue(accounts.now(), user)).build());
+        AuthenticateResponse.newBuilder().setHeader(header()).setToken(tokens.issue(accounts.current(), user)).build());
   }
 
   /** Returns the user with that name and password; fails with etcd's error if there is none. */
   CompletableFuture<User> verify(AuthenticateRequest request) {
     return readState(state -> user(state, request)).thenCompose(user -> passwords
-        .fits(request.getPassword(), user.passwordHash())
-        .thenApply(fits -> {
-          if (!fits) {
+        .matches(request.getPassword(), user.passwordHash())
+        .thenApply(matches -> {
+          if (!matches) {
             throw EtcdError.AUTH_FAILED.exception();
           }
           return user;

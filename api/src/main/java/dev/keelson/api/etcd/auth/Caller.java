@@ -5,10 +5,10 @@ import dev.keelson.api.etcd.answer.EtcdError;
 /** The authenticated sender of a request. */
 sealed interface Caller {
   /** A caller with a verified name. The user need not exist. */
-  record Named(String user) implements Caller {}
+  record Authenticated(String user) implements Caller {}
 
-  record Unknown(EtcdError why) implements Caller {}
+  record Rejected(EtcdError why) implements Caller {}
 
   /** A caller whose token this member can verify only after catching up. */
-  record Later() implements Caller {}
+  record NeedsCatchUp() implements Caller {}
 }

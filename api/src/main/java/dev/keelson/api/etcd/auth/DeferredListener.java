@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 final class DeferredListener<Q> extends ServerCall.Listener<Q> {
   private final SynchronizationContext events;
   /** This list and {@link #service} are accessed only within {@link #events}. */
-  private final List<Consumer<ServerCall.Listener<Q>>> early = new ArrayList<>();
+  private final List<Consumer<ServerCall.Listener<Q>>> queued = new ArrayList<>();
   private ServerCall.@Nullable Listener<Q> service;
 
   DeferredListener(ServerCall<Q, ?> call) {
-    events = new SynchronizationContext((_, broken) -> call.close(Errors.status(broken), new Metadata()));
+    events = new SynchronizationContext((_, failure) -> call.close(Errors.status(failure), new Metadata()));
   }
 
   /** Starts the service and replays the queued events. Must be called only once. */
@@ -26,8 +26,8 @@ final class DeferredListener<Q> extends ServerCall.Listener<Q> {
     events.execute(() -> {
       var begun = start.get();
       service = begun;
-      early.forEach(event -> event.accept(begun));
-      early.clear();
+      queued.forEach(event -> event.accept(begun));
+      queued.clear();
     });
   }
 
@@ -35,7 +35,7 @@ final class DeferredListener<Q> extends ServerCall.Listener<Q> {
     events.execute(() -> {
       var to = service;
       if (to == null) {
-        early.add(event);
+        queued.add(event);
       } else {
         event.accept(to);
       }

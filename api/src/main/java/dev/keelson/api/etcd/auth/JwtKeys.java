@@ -49,8 +49,8 @@ record JwtKeys(Optional<JWSSigner> signer, JWSVerifier verifier) {
             + keys.verifier.supportedJWSAlgorithms().stream().map(JWSAlgorithm::getName).sorted().toList());
       }
       return keys;
-    } catch (JOSEException | IllegalArgumentException unfit) {
-      throw new IOException("the keys of --auth-token cannot be used: " + unfit.getMessage(), unfit);
+    } catch (JOSEException | IllegalArgumentException invalid) {
+      throw new IOException("the keys of --auth-token cannot be used: " + invalid.getMessage(), invalid);
     }
   }
 
@@ -61,7 +61,7 @@ record JwtKeys(Optional<JWSSigner> signer, JWSVerifier verifier) {
 
   private static JwtKeys pair(String privateFile, String publicFile) throws IOException, JOSEException {
     var key = PemFiles.key(privateFile);
-    var publicKey = PemFiles.publicHalf(key);
+    var publicKey = PemFiles.derivePublicKey(key);
     if (!publicFile.isEmpty() && !Arrays.equals(publicKey.getEncoded(), PemFiles.publicKey(publicFile).getEncoded())) {
       throw new IOException("auth: public and private keys don't match: " + publicFile + ", " + privateFile);
     }

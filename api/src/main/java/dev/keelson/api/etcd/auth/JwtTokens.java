@@ -52,7 +52,7 @@ final class JwtTokens implements Tokens {
   }
 
   @Override
-  public Holder holder(AuthState state, String token) {
+  public Verification verify(AuthState state, String token) {
     try {
       var read = SignedJWT.parse(token);
       var claims = read.getJWTClaimsSet();
@@ -62,14 +62,14 @@ final class JwtTokens implements Tokens {
       boolean good = read.getHeader().getAlgorithm().equals(algorithm) && read.verify(keys.verifier())
           && end != null && end.toInstant().isAfter(now());
       if (!good || user == null || revision == null) {
-        return new Holder.Invalid();
+        return new Verification.Invalid();
       }
       if (revision > state.revision()) {
-        return new Holder.FromTheFuture();
+        return new Verification.FromTheFuture();
       }
-      return revision < state.revision() ? new Holder.Outdated() : new Holder.Known(user);
+      return revision < state.revision() ? new Verification.Outdated() : new Verification.Known(user);
     } catch (ParseException | JOSEException _) {
-      return new Holder.Invalid();
+      return new Verification.Invalid();
     }
   }
 

@@ -33,24 +33,24 @@ record KeyRules(Store store, Reads reads, BiPredicate<Kind, KeyRange> permits) {
   /** Whether the caller may use all keys that the request touches; empty if it is not about keys. */
   Optional<CompletableFuture<Boolean>> permit(Object request) {
     return Optional.ofNullable(switch (request) {
-      case RangeRequest range -> completedFuture(read(range));
-      case PutRequest put -> put(put) ? writesAttached(Stream.of(put)) : completedFuture(false);
-      case DeleteRangeRequest delete -> completedFuture(delete(delete));
-      case TxnRequest txn -> txn(txn) ? writesAttached(puts(txn)) : completedFuture(false);
-      case LeaseRevokeRequest revoke -> attached(revoke.getID(), Kind.WRITE);
-      case LeaseKeepAliveRequest renewal -> attached(renewal.getID(), Kind.WRITE);
-      case LeaseTimeToLiveRequest left when left.getKeys() -> attached(left.getID(), Kind.READ);
+      case RangeRequest range -> completedFuture(mayRead(range));
+      case PutRequest put -> mayPut(put) ? mayAttach(Stream.of(put)) : completedFuture(false);
+      case DeleteRangeRequest delete -> completedFuture(mayDelete(delete));
+      case TxnRequest txn -> mayRunTxn(txn) ? mayAttach(puts(txn)) : completedFuture(false);
+      case LeaseRevokeRequest revoke -> mayUseLease(revoke.getID(), Kind.WRITE);
+      case LeaseKeepAliveRequest renewal -> mayUseLease(renewal.getID(), Kind.WRITE);
+      case LeaseTimeToLiveRequest left when left.getKeys() -> mayUseLease(left.getID(), Kind.READ);
       default -> null;
     });
   }
 
   /** Whether the caller may write the lease's keys. Needs no leader, but misses keys that this member lacks. */
-  CompletableFuture<Boolean> writesKnownAttached(long lease) {
+  CompletableFuture<Boolean> mayWriteLeaseLocally(long lease) {
     return reads.serializable(() -> isPermitted(lease, Kind.WRITE));
   }
 
   /** Whether the caller may read the keys of all leases. */
-  CompletableFuture<Boolean> readsAllAttached() {
+  CompletableFuture<Boolean> mayReadAllLeases() {
     return reads.serializable(() -> {
       try (View view = store.view()) {
         return view.leases().stream().map(Lease::id).allMatch(lease -> isPermitted(lease, Kind.READ));
@@ -59,7 +59,7 @@ record KeyRules(Store store, Reads reads, BiPredicate<Kind, KeyRange> permits) {
   }
 
   /** Attaching a key to a lease requires write permission on all keys of that lease, since they expire together. */
-  private CompletableFuture<Boolean> writesAttached(Stream<PutRequest> puts) {
+  private CompletableFuture<Boolean> mayAttach(Stream<PutRequest> puts) {
     var leases = puts.map(PutRequest::getLease).filter(lease -> lease != 0).distinct().toList();
     if (leases.isEmpty()) {
       return completedFuture(true);
@@ -68,7 +68,7 @@ record KeyRules(Store store, Reads reads, BiPredicate<Kind, KeyRange> permits) {
   }
 
   /** Linearizable, because a member that lags would take the lease for one without keys. */
-  private CompletableFuture<Boolean> attached(long lease, Kind kind) {
+  private CompletableFuture<Boolean> mayUseLease(long lease, Kind kind) {
     return reads.linearizable(() -> isPermitted(lease, kind));
   }
 
@@ -91,34 +91,34 @@ record KeyRules(Store store, Reads reads, BiPredicate<Kind, KeyRange> permits) {
     return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream());
   }
 
-  private boolean read(RangeRequest range) {
+  private boolean mayRead(RangeRequest range) {
     return permits.test(Kind.READ, range(range.getKey(), range.getRangeEnd()));
   }
 
-  private boolean put(PutRequest put) {
+  private boolean mayPut(PutRequest put) {
     var key = range(put.getKey(), ByteString.EMPTY);
     return permits.test(Kind.WRITE, key) && (!put.getPrevKv() || permits.test(Kind.READ, key));
   }
 
-  private boolean delete(DeleteRangeRequest delete) {
+  private boolean mayDelete(DeleteRangeRequest delete) {
     var range = range(delete.getKey(), delete.getRangeEnd());
     return permits.test(Kind.WRITE, range) && (!delete.getPrevKv() || permits.test(Kind.READ, range));
   }
 
-  private boolean txn(TxnRequest txn) {
-    return txn.getCompareList().stream().allMatch(this::compare) && operations(txn).allMatch(this::operation);
+  private boolean mayRunTxn(TxnRequest txn) {
+    return txn.getCompareList().stream().allMatch(this::mayCompare) && operations(txn).allMatch(this::mayRun);
   }
 
-  private boolean compare(Compare compare) {
+  private boolean mayCompare(Compare compare) {
     return permits.test(Kind.READ, range(compare.getKey(), compare.getRangeEnd()));
   }
 
-  private boolean operation(RequestOp operation) {
+  private boolean mayRun(RequestOp operation) {
     return switch (operation.getRequestCase()) {
-      case REQUEST_RANGE -> read(operation.getRequestRange());
-      case REQUEST_PUT -> put(operation.getRequestPut());
-      case REQUEST_DELETE_RANGE -> delete(operation.getRequestDeleteRange());
-      case REQUEST_TXN -> txn(operation.getRequestTxn());
+      case REQUEST_RANGE -> mayRead(operation.getRequestRange());
+      case REQUEST_PUT -> mayPut(operation.getRequestPut());
+      case REQUEST_DELETE_RANGE -> mayDelete(operation.getRequestDeleteRange());
+      case REQUEST_TXN -> mayRunTxn(operation.getRequestTxn());
       case REQUEST_NOT_SET -> true; // refused for another reason
     };
   }

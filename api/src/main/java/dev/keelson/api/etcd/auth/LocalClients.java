@@ -27,7 +27,7 @@ public final class LocalClients implements OwnerQueries.Check {
     if (!addresses.test(connection.client().getAddress())) {
       return socket != null && OwnerQueries.isAdministrator(Path.of(socket), connection);
     }
-    var uids = file == null ? Administrators.usual() : Administrators.withThoseIn(Path.of(file));
+    var uids = file == null ? Administrators.defaults() : Administrators.defaultsPlusFile(Path.of(file));
     return owners.isOneOf(uids, connection);
   }
 }

@@ -24,7 +24,7 @@ public final class Logins {
 
   /** Returns users and roles as this member has applied them. */
   public AuthState state() {
-    return accounts.now();
+    return accounts.current();
   }
 
   /** Returns the user with that name and password; fails with etcd's error if there is none. */

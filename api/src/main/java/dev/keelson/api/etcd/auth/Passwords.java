@@ -32,7 +32,7 @@ public final class Passwords implements AutoCloseable {
   }
 
   public CompletableFuture<String> hash(String password) {
-    return later(() -> {
+    return submit(() -> {
       byte[] salt = new byte[SALT_BYTES];
       random.nextBytes(salt);
       return OpenBSDBCrypt.generate(bytes(password), salt, cost);
@@ -40,22 +40,22 @@ public final class Passwords implements AutoCloseable {
   }
 
   /** Whether the password matches the hash. Completes at once for a cached password. */
-  public CompletableFuture<Boolean> fits(String password, String hash) {
+  public CompletableFuture<Boolean> matches(String password, String hash) {
     byte[] cacheKey = PasswordCache.cacheKey(bytes(password), hash);
     if (verified.has(cacheKey)) {
       return YES;
     }
-    return later(() -> {
+    return submit(() -> {
       // A new client often sends many requests at once, and the first one fills the cache for the rest.
-      boolean fits = verified.has(cacheKey) || OpenBSDBCrypt.checkPassword(hash, bytes(password));
-      if (fits) {
+      boolean matches = verified.has(cacheKey) || OpenBSDBCrypt.checkPassword(hash, bytes(password));
+      if (matches) {
         verified.add(cacheKey);
       }
-      return fits;
+      return matches;
     });
   }
 
-  private <T> CompletableFuture<T> later(Supplier<T> work) {
+  private <T> CompletableFuture<T> submit(Supplier<T> work) {
     try {
       return CompletableFuture.supplyAsync(work, thread);
     } catch (StatusRuntimeException tooMany) {

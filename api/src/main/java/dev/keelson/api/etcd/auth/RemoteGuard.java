@@ -90,7 +90,7 @@ public final class RemoteGuard {
   /** Fails unless the client may send the request. */
   CompletableFuture<Void> check(Object request, Attributes connection) {
     // A renewal must survive a change of the leader. At worst, it prolongs a lease that has just got a reserved key.
-    var open = request instanceof LeaseKeepAliveRequest renewal ? keys.writesKnownAttached(renewal.getID())
+    var open = request instanceof LeaseKeepAliveRequest renewal ? keys.mayWriteLeaseLocally(renewal.getID())
         : keys.permit(request).orElseGet(() -> CompletableFuture.completedFuture(isHarmless(request)));
     if (open.state() == Future.State.SUCCESS && open.resultNow()) {
       return CompletableFuture.allOf();

@@ -24,17 +24,17 @@ final class ReservedWatches<Q> extends ForwardingServerCallListener<Q> {
 
   @Override
   protected ServerCall.Listener<Q> delegate() {
-    var late = deferred;
-    return late == null ? service : late;
+    var delayed = deferred;
+    return delayed == null ? service : delayed;
   }
 
   @Override
   public void onMessage(Q message) {
     if (deferred == null && message instanceof WatchRequest request && request.hasCreateRequest()
         && guard.isReserved(CreateCheck.range(request.getCreateRequest()))) {
-      var late = new DeferredListener<>(call);
-      deferred = late;
-      var _ = guard.hasFullAccess(call.getAttributes()).thenRun(() -> late.begin(() -> service));
+      var delayed = new DeferredListener<>(call);
+      deferred = delayed;
+      var _ = guard.hasFullAccess(call.getAttributes()).thenRun(() -> delayed.begin(() -> service));
     }
     super.onMessage(message);
   }

@@ -52,7 +52,7 @@ record Roles(AuthService auth) {
     }
     var given = request.getPerm();
     var permission = new Permission(kind(given), bytes(given.getKey()), bytes(given.getRangeEnd()));
-    if (!isSound(permission)) {
+    if (!isValid(permission)) {
       return Unary.refused(EtcdError.INVALID_AUTH_MANAGEMENT);
     }
     return auth.change(new AuthCommand.GrantPermission(request.getName(), permission))
@@ -60,7 +60,7 @@ record Roles(AuthService auth) {
   }
 
   /** The key may be empty only as the start of a range. */
-  private static boolean isSound(Permission permission) {
+  private static boolean isValid(Permission permission) {
     return permission.rangeEnd().isEmpty()
         ? !permission.key().isEmpty()
         : !KeyRange.of(permission.key(), permission.rangeEnd()).isEmpty();

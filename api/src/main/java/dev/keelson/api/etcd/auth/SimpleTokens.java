@@ -30,7 +30,7 @@ final class SimpleTokens implements Tokens {
   /** The cache size at which expired tokens are evicted. It exceeds the expected number of active clients. */
   private static final int SEEN_MAX = 10_000;
 
-  private final Duration idleMax;
+  private final Duration idleTimeout;
   private final WallTime time;
   private final Map<String, Seen> seen = new ConcurrentHashMap<>();
 
@@ -62,8 +62,8 @@ final class SimpleTokens implements Tokens {
   }
 
   /** Each member tracks the idle time of a token separately. */
-  SimpleTokens(Duration idleMax, WallTime time) {
-    this.idleMax = idleMax;
+  SimpleTokens(Duration idleTimeout, WallTime time) {
+    this.idleTimeout = idleTimeout;
     this.time = time;
   }
 
@@ -74,43 +74,43 @@ final class SimpleTokens implements Tokens {
   }
 
   @Override
-  public Holder holder(AuthState state, String token) {
+  public Verification verify(AuthState state, String token) {
     long now = time.unixNanos();
     Seen known = seen.get(token);
     if (known == null || !known.secret.equals(state.secret())) {
       return read(state, token, now);
     }
-    if (now - known.lastNanos > idleMax.toNanos() || !isCurrent(state, known.claims)) {
+    if (now - known.lastNanos > idleTimeout.toNanos() || !isCurrent(state, known.claims)) {
       seen.remove(token);
-      return new Holder.Invalid();
+      return new Verification.Invalid();
     }
     seen.put(token, new Seen(known.claims, known.secret, now));
-    return new Holder.Known(known.claims.user);
+    return new Verification.Known(known.claims.user);
   }
 
-  private Holder read(AuthState state, String token, long now) {
+  private Verification read(AuthState state, String token, long now) {
     int dot = token.lastIndexOf('.');
     Claims claims;
     try {
       claims = Claims.parse(token.substring(0, Math.max(dot, 0)));
     } catch (IllegalArgumentException _) {
-      return new Holder.Invalid();
+      return new Verification.Invalid();
     }
     if (claims.revision > state.revision()) {
-      return new Holder.FromTheFuture();
+      return new Verification.FromTheFuture();
     }
     boolean authentic = !state.secret().isEmpty() && MessageDigest.isEqual(
         sign(state.secret(), claims.text()).getBytes(UTF_8), token.substring(dot + 1).getBytes(UTF_8));
-    if (!authentic || now - claims.issuedSeconds * SECOND_NANOS > idleMax.toNanos() || !isCurrent(state, claims)) {
-      return new Holder.Invalid();
+    if (!authentic || now - claims.issuedSeconds * SECOND_NANOS > idleTimeout.toNanos() || !isCurrent(state, claims)) {
+      return new Verification.Invalid();
     }
     remember(token, new Seen(claims, state.secret(), now));
-    return new Holder.Known(claims.user);
+    return new Verification.Known(claims.user);
   }
 
   private void remember(String token, Seen use) {
     if (seen.size() >= SEEN_MAX) {
-      seen.values().removeIf(other -> use.lastNanos - other.lastNanos > idleMax.toNanos());
+      seen.values().removeIf(other -> use.lastNanos - other.lastNanos > idleTimeout.toNanos());
     }
     if (seen.size() < SEEN_MAX) {
       seen.put(token, use);

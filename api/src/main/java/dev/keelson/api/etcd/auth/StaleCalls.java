@@ -42,7 +42,7 @@ public record StaleCalls(CatchUp catchUp, MemberChanges changes) {
       case MemberRemoveRequest remove -> changes.objectionToRemove(remove.getID());
       default -> CompletableFuture.completedFuture(Optional.empty());
     };
-    return objection.thenAccept(found -> found.filter(_ -> catchUp.hasData()).ifPresent(ClusterService::changed))
+    return objection.thenAccept(found -> found.filter(_ -> catchUp.hasData()).ifPresent(ClusterService::requireChanged))
         .thenCompose(_ -> catchUp.confirm());
   }
 
@@ -63,7 +63,7 @@ public record StaleCalls(CatchUp catchUp, MemberChanges changes) {
 
   /** Ends the stream if its permissions turn out to be outdated. Clients then resume their watches. */
   <Q, A> ServerCall<Q, A> watch(ServerCall<Q, A> call, Accounts accounts) {
-    var outdated = catchUp.outdated(() -> accounts.now().enabled() ? accounts.now().revision() : -1);
+    var outdated = catchUp.outdated(() -> accounts.current().enabled() ? accounts.current().revision() : -1);
     return new ForwardingServerCall.SimpleForwardingServerCall<>(call) {
       @Override
       public void sendMessage(A message) {

@@ -7,19 +7,19 @@ import dev.keelson.store.auth.User;
 interface Tokens {
   String issue(AuthState state, User user);
 
-  Holder holder(AuthState state, String token);
+  Verification verify(AuthState state, String token);
 
   /** The result of verifying a token. */
-  sealed interface Holder {
-    record Known(String user) implements Holder {}
+  sealed interface Verification {
+    record Known(String user) implements Verification {}
 
     /** The token is invalid or expired, or its user has changed since. */
-    record Invalid() implements Holder {}
+    record Invalid() implements Verification {}
 
     /** Users or roles have changed since the token was issued, so the client must request a new one. */
-    record Outdated() implements Holder {}
+    record Outdated() implements Verification {}
 
     /** The token comes from a member that is ahead of this one. */
-    record FromTheFuture() implements Holder {}
+    record FromTheFuture() implements Verification {}
   }
 }

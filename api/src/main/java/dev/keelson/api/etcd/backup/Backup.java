@@ -9,7 +9,7 @@ import dev.keelson.api.proto.auth.User;
 import dev.keelson.api.proto.auth.UserAddOptions;
 import dev.keelson.api.proto.etcd.AlarmMember;
 import dev.keelson.api.proto.etcd.AlarmType;
-import dev.keelson.store.RangeAnswer;
+import dev.keelson.store.RangeOutcome;
 import dev.keelson.store.View;
 import dev.keelson.store.auth.AuthState;
 import dev.keelson.store.command.RangeQuery;
@@ -78,7 +78,7 @@ final class Backup {
         disk.take(kv.wireSize());
         sorted.add(kv);
       });
-      long newest = sorted.giveTo((revision, sub, message) -> {
+      long newest = sorted.mergeInto((revision, sub, message) -> {
         disk.take(message.length);
         bucket.put(revisionKey(revision, sub), message);
       });
@@ -113,7 +113,7 @@ final class Backup {
   }
 
   private boolean exists(Bytes key) {
-    return view.range(RangeQuery.all(KeyRange.single(key)), Long.MAX_VALUE) instanceof RangeAnswer.Held(var result)
+    return view.range(RangeQuery.all(KeyRange.single(key)), Long.MAX_VALUE) instanceof RangeOutcome.Held(var result)
         && result.count() > 0;
   }
 

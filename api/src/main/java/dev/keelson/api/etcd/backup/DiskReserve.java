@@ -11,11 +11,11 @@ final class DiskReserve {
   static final long FREE_BYTES_MIN = 256L << 20;
 
   /** Bytes written between two checks of the free space. */
-  static final long UNSEEN_BYTES_MAX = 16L << 20;
+  static final long CHECK_INTERVAL_BYTES = 16L << 20;
 
   private final FileStore disk;
   private final long freeBytesMin;
-  private long unseenBytes;
+  private long uncheckedBytes;
 
   DiskReserve(Path directory, long freeBytesMin) throws IOException {
     this.disk = Files.getFileStore(directory);
@@ -24,11 +24,11 @@ final class DiskReserve {
 
   /** Must be called before writing this many bytes. */
   void take(long bytes) throws IOException {
-    unseenBytes += bytes;
-    if (unseenBytes < UNSEEN_BYTES_MAX) {
+    uncheckedBytes += bytes;
+    if (uncheckedBytes < CHECK_INTERVAL_BYTES) {
       return;
     }
-    unseenBytes = 0;
+    uncheckedBytes = 0;
     if (disk.getUsableSpace() < freeBytesMin) {
       throw new IOException("the snapshot does not fit on the disk of the data directory: free some space there, or"
           + " take the snapshot from another member");

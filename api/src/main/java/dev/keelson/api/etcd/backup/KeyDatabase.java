@@ -32,7 +32,7 @@ public final class KeyDatabase implements AutoCloseable {
     try (var channel = FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       new BoltWriter(channel)
           .bucket("key", bucket ->
-              sorted.giveTo((revision, sub, message) -> bucket.put(Backup.revisionKey(revision, sub), message)))
+              sorted.mergeInto((revision, sub, message) -> bucket.put(Backup.revisionKey(revision, sub), message)))
           .bucket("meta", _ -> {})
           .finish();
     }

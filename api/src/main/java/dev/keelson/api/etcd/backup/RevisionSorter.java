@@ -23,10 +23,10 @@ final class RevisionSorter implements AutoCloseable {
   private static final long RUN_BYTES_MAX = 16 << 20;
 
   /** The total read-ahead during the merge, as long as there are fewer than 16,000 runs. */
-  private static final int AHEAD_BYTES_MAX = 16 << 20;
+  private static final int READ_AHEAD_BYTES_MAX = 16 << 20;
 
-  private static final int AHEAD_OF_RUN_BYTES_MAX = 64 << 10;
-  private static final int AHEAD_OF_RUN_BYTES_MIN = 1 << 10;
+  private static final int RUN_BUFFER_BYTES_MAX = 64 << 10;
+  private static final int RUN_BUFFER_BYTES_MIN = 1 << 10;
 
   /** The estimated heap overhead of one key. */
   private static final int OBJECT_BYTES = 128;
@@ -42,7 +42,7 @@ final class RevisionSorter implements AutoCloseable {
   @FunctionalInterface
   interface RowConsumer {
     /** {@code sub} numbers the changes within a revision, from 0. */
-    void take(long revision, long sub, byte[] message) throws IOException;
+    void accept(long revision, long sub, byte[] message) throws IOException;
   }
 
   /** Sorts in a new file of this directory. */
@@ -66,7 +66,7 @@ final class RevisionSorter implements AutoCloseable {
   }
 
   /** Passes all versions to the consumer in order, and returns the last revision, or 0 if there is none. */
-  long giveTo(RowConsumer consumer) throws IOException {
+  long mergeInto(RowConsumer consumer) throws IOException {
     writeRun();
     var next = openRuns();
     long revision = 0;
@@ -75,7 +75,7 @@ final class RevisionSorter implements AutoCloseable {
       SortedRun first = next.remove();
       sub = first.revision() == revision ? sub + 1 : 0;
       revision = first.revision();
-      consumer.take(revision, sub, first.takeMessage());
+      consumer.accept(revision, sub, first.takeMessage());
       if (first.advance()) {
         next.add(first);
       }
@@ -85,7 +85,7 @@ final class RevisionSorter implements AutoCloseable {
 
   private PriorityQueue<SortedRun> openRuns() throws IOException {
     int aheadBytes = Math.clamp(
-        AHEAD_BYTES_MAX / Math.max(1, runEnds.size()), AHEAD_OF_RUN_BYTES_MIN, AHEAD_OF_RUN_BYTES_MAX);
+        READ_AHEAD_BYTES_MAX / Math.max(1, runEnds.size()), RUN_BUFFER_BYTES_MIN, RUN_BUFFER_BYTES_MAX);
     var runs = new PriorityQueue<SortedRun>(Comparator.comparingLong(SortedRun::revision));
     long start = 0;
     for (long end : runEnds) {
@@ -100,7 +100,7 @@ final class RevisionSorter implements AutoCloseable {
       return;
     }
     held.sort(Comparator.comparingLong(KeyValue::modRevision));
-    var out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file), AHEAD_OF_RUN_BYTES_MAX));
+    var out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file), RUN_BUFFER_BYTES_MAX));
     for (KeyValue kv : held) {
       byte[] message = new byte[kv.wireSize()];
       kv.writeTo(message, 0);

@@ -31,7 +31,7 @@ public final class SnapshotMethod {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotMethod.class);
 
   /** The same as in etcd. */
-  private static final int PIECE_BYTES = 32 << 10;
+  private static final int CHUNK_BYTES = 32 << 10;
 
   static final String PREFIX = "snapshot-";
 
@@ -48,26 +48,26 @@ public final class SnapshotMethod {
   /** Creates the method. Each call keeps temporary files in {@code directory}, which is on the data disk. */
   public static ServerMethodDefinition<SnapshotRequest, SnapshotResponse> define(
       Backend backend, Duration timeout, Path directory) {
-    sweep(directory);
+    removeLeftovers(directory);
     var method = new SnapshotMethod(
         new SnapshotSource(backend.headers().memberId(), backend.store(), backend.replica(), timeout),
         backend.store(), directory);
     return ServerMethodDefinition.create(MaintenanceGrpc.getSnapshotMethod(), (call, _) -> {
       call.request(1);
-      return method.new Sending(call);
+      return method.new SnapshotCall(call);
     });
   }
 
   /** Removes temporary files that a crash has left. */
-  private static void sweep(Path directory) {
-    try (var places = Files.newDirectoryStream(directory, PREFIX + "*")) {
-      for (Path place : places) {
-        try (var files = Files.newDirectoryStream(place)) {
+  private static void removeLeftovers(Path directory) {
+    try (var tempDirs = Files.newDirectoryStream(directory, PREFIX + "*")) {
+      for (Path tempDir : tempDirs) {
+        try (var files = Files.newDirectoryStream(tempDir)) {
           for (Path file : files) {
             Files.delete(file);
           }
         }
-        Files.delete(place);
+        Files.delete(tempDir);
       }
     } catch (IOException refused) {
       LOG.warn("failed to remove an unfinished snapshot from {}", directory, refused);
@@ -75,13 +75,13 @@ public final class SnapshotMethod {
   }
 
   /** Serves one call on its own thread "snapshot", which blocks on the disk and on the client. */
-  private final class Sending extends ServerCall.Listener<SnapshotRequest> {
+  private final class SnapshotCall extends ServerCall.Listener<SnapshotRequest> {
     private final ServerCall<SnapshotRequest, SnapshotResponse> call;
     private final Semaphore permits = new Semaphore(0);
     private @Nullable Thread thread;
     private String storageVersion = "";
 
-    Sending(ServerCall<SnapshotRequest, SnapshotResponse> call) {
+    SnapshotCall(ServerCall<SnapshotRequest, SnapshotResponse> call) {
       this.call = call;
     }
 
@@ -105,24 +105,24 @@ public final class SnapshotMethod {
     private void run() {
       Status outcome = Status.OK;
       try {
-        Path place = Files.createTempDirectory(directory, PREFIX);
-        Path file = place.resolve(Backup.FILE);
+        Path tempDir = Files.createTempDirectory(directory, PREFIX);
+        Path file = tempDir.resolve(Backup.FILE);
         try {
           try (View view = source.view()) {
-            Backup.write(view, place);
+            Backup.write(view, tempDir);
           }
           storageVersion = ServerVersion.storage(store.isDowngrading());
           call.sendHeaders(new Metadata());
           send(file);
         } finally {
           Files.deleteIfExists(file);
-          Files.delete(place);
+          Files.delete(tempDir);
         }
       } catch (InterruptedException _) {
         outcome = Status.CANCELLED;
-      } catch (IOException | RuntimeException broken) {
-        LOG.warn("failed to send a snapshot", broken);
-        outcome = Errors.status(broken);
+      } catch (IOException | RuntimeException failure) {
+        LOG.warn("failed to send a snapshot", failure);
+        outcome = Errors.status(failure);
       }
       call.close(outcome, new Metadata());
     }
@@ -131,22 +131,22 @@ public final class SnapshotMethod {
       long remaining = Files.size(file);
       MessageDigest sum = Sha256.newDigest();
       try (InputStream in = Files.newInputStream(file)) {
-        var piece = new byte[PIECE_BYTES];
-        for (int length; (length = in.readNBytes(piece, 0, PIECE_BYTES)) > 0;) {
-          sum.update(piece, 0, length);
+        var chunk = new byte[CHUNK_BYTES];
+        for (int length; (length = in.readNBytes(chunk, 0, CHUNK_BYTES)) > 0;) {
+          sum.update(chunk, 0, length);
           remaining -= length;
-          send(ByteString.copyFrom(piece, 0, length), remaining);
+          send(ByteString.copyFrom(chunk, 0, length), remaining);
         }
       }
       send(ByteString.copyFrom(sum.digest()), 0);
     }
 
-    private void send(ByteString piece, long remaining) throws InterruptedException {
+    private void send(ByteString chunk, long remaining) throws InterruptedException {
       while (!call.isReady()) {
         permits.acquire();
       }
       call.sendMessage(SnapshotResponse.newBuilder()
-          .setBlob(piece).setRemainingBytes(remaining).setVersion(storageVersion).build());
+          .setBlob(chunk).setRemainingBytes(remaining).setVersion(storageVersion).build());
     }
   }
 }

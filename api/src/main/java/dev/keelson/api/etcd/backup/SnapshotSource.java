@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 record SnapshotSource(long selfId, Store store, Replica replica, Duration timeout) {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotSource.class);
   /** The wait if the member can proceed without a majority. Many clients give up after five seconds. */
-  private static final Duration CATCH_UP_MAX = Duration.ofSeconds(2);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
   /** Blocks. Throws if the state may be incomplete. */
   View view() throws InterruptedException {
@@ -29,7 +29,7 @@ record SnapshotSource(long selfId, Store store, Replica replica, Duration timeou
       throw refusal(EtcdError.STEPPED_ASIDE.text());
     }
     boolean needsMajority = !replica.isRecovered() || !hasServed();
-    if (!catchUp(needsMajority && replica.status().leaderId() != 0 ? timeout : CATCH_UP_MAX)) {
+    if (!catchUp(needsMajority && replica.status().leaderId() != 0 ? timeout : CATCH_UP_TIMEOUT)) {
       if (!replica.isRecovered()) {
         throw refusal(EtcdError.NOT_RECOVERED.text());
       }

@@ -2,7 +2,7 @@ package dev.keelson.api.etcd.backup;
 
 import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.store.CommitListeners;
-import dev.keelson.store.RangeAnswer;
+import dev.keelson.store.RangeOutcome;
 import dev.keelson.store.Store;
 import dev.keelson.store.StoreDump;
 import dev.keelson.store.StoreSettings;
@@ -72,7 +72,7 @@ public final class StoreState implements Closeable {
   /** Returns the value of a key, as it is stored. */
   public Optional<byte[]> value(String key) {
     return view.range(RangeQuery.all(KeyRange.single(Bytes.utf8(key))), Long.MAX_VALUE)
-        instanceof RangeAnswer.Held(var result)
+        instanceof RangeOutcome.Held(var result)
         ? result.kvs().stream().findFirst().map(found -> found.value().array()) : Optional.empty();
   }
 

@@ -27,7 +27,7 @@ public final class BoltReader implements AutoCloseable {
   /** Receives the rows of a bucket, in the order of their keys. */
   @FunctionalInterface
   public interface RowConsumer {
-    void take(Bytes key, Bytes value) throws IOException;
+    void accept(Bytes key, Bytes value) throws IOException;
   }
 
   /** Opens the database at its last transaction. */
@@ -61,7 +61,7 @@ public final class BoltReader implements AutoCloseable {
         long root = head.getLong();
         head.getLong(); // a counter that etcd does not use
         walk(root == INLINE ? head.slice().order(ByteOrder.LITTLE_ENDIAN) : page(root),
-            (_, key, row) -> consumer.take(key, row));
+            (_, key, row) -> consumer.accept(key, row));
       }
     });
   }

@@ -31,7 +31,7 @@ record Meta(int pageBytes, long rootPage, long freeListPage, long pageCount, lon
     Meta newest = null;
     for (int at = 0; at <= PAGE_BYTES_MAX && at + Pages.SIZE <= file.size(); at = at == 0 ? Pages.SIZE : at * 2) {
       ByteBuffer page = read(file, at, Pages.HEAD_BYTES + SUMMED_BYTES + Long.BYTES);
-      if (isSound(page)) {
+      if (isValid(page)) {
         Meta found = parse(page.position(Pages.HEAD_BYTES));
         newest = newest == null || found.transaction > newest.transaction ? found : newest;
       }
@@ -42,7 +42,7 @@ record Meta(int pageBytes, long rootPage, long freeListPage, long pageCount, lon
     return newest;
   }
 
-  private static boolean isSound(ByteBuffer page) {
+  private static boolean isValid(ByteBuffer page) {
     return page.getInt(Pages.HEAD_BYTES) == MAGIC && page.getInt(Pages.HEAD_BYTES + Integer.BYTES) == VERSION
         && page.getLong(Pages.HEAD_BYTES + SUMMED_BYTES) == sum(page, Pages.HEAD_BYTES);
   }

@@ -50,9 +50,9 @@ final class Pages {
     }
   }
 
-  private static ByteBuffer head(long number, int kind, int count, int more) {
-    return ByteBuffer.allocate((more + 1) * SIZE).order(ByteOrder.LITTLE_ENDIAN)
-        .putLong(number).putShort((short) kind).putShort((short) count).putInt(more);
+  private static ByteBuffer head(long number, int kind, int count, int overflowPages) {
+    return ByteBuffer.allocate((overflowPages + 1) * SIZE).order(ByteOrder.LITTLE_ENDIAN)
+        .putLong(number).putShort((short) kind).putShort((short) count).putInt(overflowPages);
   }
 
   private void write(ByteBuffer page, long number) throws IOException {

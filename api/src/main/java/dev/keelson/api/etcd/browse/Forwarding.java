@@ -1,7 +1,6 @@
 package dev.keelson.api.etcd.browse;
 
-import dev.keelson.serving.http.Answer;
-import dev.keelson.serving.http.AnswerStream;
+import dev.keelson.serving.http.BufferedResponse;
 import dev.keelson.serving.http.ClientIdentity;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.HttpCall;
@@ -9,6 +8,7 @@ import dev.keelson.serving.http.Replier;
 import dev.keelson.serving.http.Request;
 import dev.keelson.serving.http.RequestHeaders;
 import dev.keelson.serving.http.RequestTarget;
+import dev.keelson.serving.http.ResponseStream;
 import dev.keelson.serving.http.Tunnel;
 import dev.keelson.serving.http.WebSocket;
 import java.util.Collection;
@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Passes the body of a request to another handler. It drops the client's headers, which contain its credentials. */
-record Forwarding(HttpCall call, Visitor visitor, Responder responder) implements Replier {
+record Forwarding(HttpCall call, ConsoleUser visitor, Responder responder) implements Replier {
   private static final String CONTENT_TYPE = "Content-Type";
 
   Request request(String method, RequestTarget target, String contentType) {
@@ -27,17 +27,17 @@ record Forwarding(HttpCall call, Visitor visitor, Responder responder) implement
 
   /** The v2 API denies access with 401, which the console would take for the end of its session. */
   @Override
-  public void reply(Answer answer) {
-    responder.respond(answer.status() == 401 ? 403 : answer.status(), contentType(answer), answer.body());
+  public void reply(BufferedResponse response) {
+    responder.respond(response.status() == 401 ? 403 : response.status(), contentType(response), response.body());
   }
 
   @Override
-  public AnswerStream begin(Answer head, boolean finite) {
+  public ResponseStream begin(BufferedResponse head, boolean finite) {
     return responder.begin(head.status(), contentType(head));
   }
 
-  private static String contentType(Answer answer) {
-    return answer.headers().stream().filter(header -> header.name().equalsIgnoreCase(CONTENT_TYPE))
+  private static String contentType(BufferedResponse response) {
+    return response.headers().stream().filter(header -> header.name().equalsIgnoreCase(CONTENT_TYPE))
         .map(Header::value).findFirst().orElse("");
   }
 
@@ -57,12 +57,12 @@ record Forwarding(HttpCall call, Visitor visitor, Responder responder) implement
   }
 
   @Override
-  public Tunnel upgrade(Answer head) {
+  public Tunnel upgrade(BufferedResponse head) {
     throw new UnsupportedOperationException("a forwarded request cannot be upgraded");
   }
 
   @Override
-  public WebSocket openWebSocket(Answer head) {
+  public WebSocket openWebSocket(BufferedResponse head) {
     throw new UnsupportedOperationException("a forwarded request cannot be upgraded");
   }
 

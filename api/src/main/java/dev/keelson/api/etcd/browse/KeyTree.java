@@ -29,7 +29,7 @@ record KeyTree(View view, List<KeyRange> readable, KeyQuery query) {
     var page = Documents.object().put("revision", Long.toString(view.revision()))
         .put("oldestRevision", Long.toString(oldestRevision()));
     var entries = page.putArray("entries");
-    var found = firstFrom(later(query.prefix(), query.from()));
+    var found = firstFrom(max(query.prefix(), query.from()));
     for (long bytes = 0; found.isPresent() && entries.size() < PAGE_ENTRIES_MAX && bytes < PAGE_BYTES_MAX; ) {
       KeyValue kv = found.get();
       Optional<Bytes> folder = folder(kv.key());
@@ -64,7 +64,7 @@ record KeyTree(View view, List<KeyRange> readable, KeyQuery query) {
   private Optional<KeyValue> firstFrom(Bytes from) {
     Optional<Bytes> end = endOf(query.prefix());
     return readable.stream()
-        .map(range -> new KeyRange(later(from, range.from()), earlierEnd(end, range.to())))
+        .map(range -> new KeyRange(max(from, range.from()), earlierEnd(end, range.to())))
         .flatMap(range -> view.first(range, query.revision()).stream()).findFirst();
   }
 
@@ -89,7 +89,7 @@ record KeyTree(View view, List<KeyRange> readable, KeyQuery query) {
     return Optional.empty();
   }
 
-  private static Bytes later(Bytes one, Bytes other) {
+  private static Bytes max(Bytes one, Bytes other) {
     return one.compareTo(other) >= 0 ? one : other;
   }
 

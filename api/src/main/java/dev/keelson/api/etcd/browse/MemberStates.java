@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
 
 /** Collects the report of each member. Works without a leader. */
 record MemberStates(LocalMembers members, MemberReports reports) {
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
+  private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
 
   /** The fields that etcd's Status and Alarm calls show to every user. A program may add other fields to a report. */
   private static final List<String> SHOWN = List.of(
@@ -37,10 +37,10 @@ record MemberStates(LocalMembers members, MemberReports reports) {
         .put("learner", member.learner());
     member.clientUrls().forEach(entry.putArray("clientURLs")::add);
     try {
-      var report = member.id() == members.selfId() ? reports.own() : reports.of(member, ANSWER_MAX);
+      var report = member.id() == members.selfId() ? reports.ownReport() : reports.fetchReport(member, REPORT_TIMEOUT);
       entry.set("report", report.retain(SHOWN));
-    } catch (IOException silent) {
-      entry.put("error", Causes.ofConnection(silent));
+    } catch (IOException unreachable) {
+      entry.put("error", Causes.describeConnectionError(unreachable));
     }
     return entry;
   }

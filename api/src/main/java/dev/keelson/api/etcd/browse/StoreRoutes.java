@@ -9,8 +9,8 @@ import dev.keelson.api.etcd.gateway.ErrorBody;
 import dev.keelson.api.etcd.gateway.Gateway;
 import dev.keelson.api.etcd.local.LocalMembers;
 import dev.keelson.api.etcd.local.MemberReports;
-import dev.keelson.api.etcd.page.Texts;
-import dev.keelson.api.etcd.page.TidyPaths;
+import dev.keelson.api.etcd.page.CleanPathRedirect;
+import dev.keelson.api.etcd.page.TextResponses;
 import dev.keelson.api.etcd.watch.WatchService;
 import dev.keelson.base.worker.Threads;
 import dev.keelson.serving.http.HttpCall;
@@ -71,7 +71,7 @@ public final class StoreRoutes {
   }
 
   /** Answers a POST request whose path begins with {@link #PREFIX}. Does not block. */
-  public void answer(HttpCall call, Visitor visitor, Responder responder) {
+  public void handle(HttpCall call, ConsoleUser visitor, Responder responder) {
     String route = call.pathOctets().substring(PREFIX.length());
     var forwarding = new Forwarding(call, visitor, responder);
     try {
@@ -130,7 +130,7 @@ public final class StoreRoutes {
 
   private void forwardToV2(String method, String path, Forwarding forwarding) {
     // The v2 API expects a cleaned path: ".." would lead to its users.
-    if (!TidyPaths.clean(path).equals(path)) {
+    if (!CleanPathRedirect.clean(path).equals(path)) {
       throw Status.INVALID_ARGUMENT.withDescription("a v2 key cannot contain //, /./ or /../").asRuntimeException();
     }
     var handler = v2.orElseThrow(() ->
@@ -150,10 +150,10 @@ public final class StoreRoutes {
   }
 
   private static void respond(Responder responder, ObjectNode document) {
-    responder.respond(200, JSON, Texts.bytes(document.toString()));
+    responder.respond(200, JSON, TextResponses.bytes(document.toString()));
   }
 
   private static void refuse(Responder responder, Status status) {
-    responder.respond(ErrorBody.httpStatus(status), JSON, ErrorBody.whole(status));
+    responder.respond(ErrorBody.httpStatus(status), JSON, ErrorBody.unary(status));
   }
 }

@@ -29,7 +29,7 @@ public final class LeaderLoss {
 
   /** Calls {@code ended} on the loop when the leader is lost, if the stream's headers ask for it. */
   public void add(Metadata headers, Runnable ended) {
-    if (LeaderRequired.asked(headers)) {
+    if (LeaderRequired.isRequested(headers)) {
       loop.post(() -> {
         streams.add(ended);
         if (streams.size() == 1) {

@@ -19,14 +19,14 @@ public final class LeaderRequired implements ServerInterceptor {
   }
 
   /** Whether the call requires a leader. */
-  static boolean asked(Metadata headers) {
+  static boolean isRequested(Metadata headers) {
     return "true".equals(headers.get(HAS_LEADER));
   }
 
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    if (asked(headers) && !leaderKnown.getAsBoolean()) {
+    if (isRequested(headers) && !leaderKnown.getAsBoolean()) {
       call.close(EtcdError.NO_LEADER.status(), new Metadata());
       return new ServerCall.Listener<>() {};
     }

@@ -17,19 +17,19 @@ public final class Limits {
   public static final int READS_WAITING_MAX = 100_000;
 
   /** The queue length for defragmentations, hashes and waits for physical compaction, which operators start by hand. */
-  public static final int CHORES_WAITING_MAX = 64;
+  public static final int SLOW_TASKS_WAITING_MAX = 64;
 
   /** A range up to this size is answered from memory; a larger one is read while it is sent. */
   public static final long RANGE_HELD_BYTES_MAX = 1 << 20;
 
   /** The chunk size of a large range: enough to amortize a thread hop, but small relative to a stream's outbox. */
-  public static final int RANGE_PIECE_BYTES = 64 << 10;
+  public static final int RANGE_CHUNK_BYTES = 64 << 10;
 
   /** The fixed part of etcd's request timeout, to which two election timeouts are added. */
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
   /** Entries that take longer to apply count as slow (etcd's --warning-apply-duration). */
-  static final Duration APPLY_EXPECTED_MAX = Duration.ofMillis(100);
+  static final Duration SLOW_APPLY_THRESHOLD = Duration.ofMillis(100);
 
   /** gRPC messages may be larger than a request by this much (etcd's {@code grpcOverheadBytes}). */
   private static final int GRPC_OVERHEAD_BYTES = 512 << 10;

@@ -43,14 +43,14 @@ public final class PermittedCall<Q> extends ServerCall.Listener<Q> {
     if (tooMany) {
       return;
     }
-    Q whole = request;
-    if (whole == null) {
+    Q received = request;
+    if (received == null) {
       service.onHalfClose();
       return;
     }
-    var _ = checkPermission.apply(whole).whenComplete((_, refused) -> {
+    var _ = checkPermission.apply(received).whenComplete((_, refused) -> {
       if (refused == null) {
-        service.onMessage(whole);
+        service.onMessage(received);
         service.onHalfClose();
       } else {
         call.close(Errors.status(refused), new Metadata());

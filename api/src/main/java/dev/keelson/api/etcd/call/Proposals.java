@@ -43,15 +43,15 @@ public final class Proposals {
 
   /** Submits a command without a size check, for commands whose size no client controls. */
   public CompletableFuture<Reply> submit(Command command) {
-    return reply(command).thenApply(Proposals::accepted);
+    return submitRaw(command).thenApply(Proposals::throwIfRefused);
   }
 
   /** Like {@link #submit(Command)}, but returns refusals as replies, for callers with their own error messages. */
-  public CompletableFuture<Reply> reply(Command command) {
+  public CompletableFuture<Reply> submitRaw(Command command) {
     return metrics.timed(command, () -> replica.propose(command, timeout, grace));
   }
 
-  private static Reply accepted(Reply reply) {
+  private static Reply throwIfRefused(Reply reply) {
     if (reply instanceof Reply.Refused refused) {
       throw Errors.of(refused.refusal()).exception();
     }

@@ -18,34 +18,34 @@ public final class Reads {
   private final Duration grace;
   private final Executor readers;
   private final AtomicLong failed;
-  private final AtomicLong late;
+  private final AtomicLong timedOut;
 
   public Reads(Replica replica, Duration timeout, Executor readers) {
     this(replica, timeout, Duration.ZERO, readers, new AtomicLong(), new AtomicLong());
   }
 
   private Reads(
-      Replica replica, Duration timeout, Duration grace, Executor readers, AtomicLong failed, AtomicLong late) {
+      Replica replica, Duration timeout, Duration grace, Executor readers, AtomicLong failed, AtomicLong timedOut) {
     this.replica = replica;
     this.timeout = timeout;
     this.grace = grace;
     this.readers = readers;
     this.failed = failed;
-    this.late = late;
+    this.timedOut = timedOut;
   }
 
   /** Returns a copy with another grace period, which shares the threads and counters. */
   Reads withGrace(Duration longer) {
-    return new Reads(replica, timeout, longer, readers, failed, late);
+    return new Reads(replica, timeout, longer, readers, failed, timedOut);
   }
 
   /** Runs {@code read} once this member has everything that any member had acknowledged before the call. */
   public <A> CompletableFuture<A> linearizable(Supplier<A> read) {
-    return confirmed().thenApplyAsync(_ -> read.get(), readers);
+    return barrier().thenApplyAsync(_ -> read.get(), readers);
   }
 
   /** Completes once this member has everything that any member had acknowledged before the call. */
-  public CompletableFuture<Void> confirmed() {
+  public CompletableFuture<Void> barrier() {
     return replica.readBarrier(timeout, grace).whenComplete(this::count);
   }
 
@@ -60,8 +60,8 @@ public final class Reads {
   }
 
   /** Returns the number of read barriers that timed out. */
-  public long late() {
-    return late.get();
+  public long timedOut() {
+    return timedOut.get();
   }
 
   /** Runs a client's read. A serializable read fails while this member may lack writes from before a crash. */
@@ -82,12 +82,12 @@ public final class Reads {
       return;
     }
     failed.incrementAndGet();
-    if (failure instanceof ReplicationException transientFailure && isLate(transientFailure.kind())) {
-      late.incrementAndGet();
+    if (failure instanceof ReplicationException transientFailure && isTimeout(transientFailure.kind())) {
+      timedOut.incrementAndGet();
     }
   }
 
-  private static boolean isLate(Kind kind) {
+  private static boolean isTimeout(Kind kind) {
     return switch (kind) {
       case TIMED_OUT, TIMED_OUT_LEADER_FAILURE, TIMED_OUT_CONNECTION_LOST -> true;
       case NO_LEADER, LEADER_CHANGED, TOO_MANY_REQUESTS, TOO_LARGE, NOT_LEADER, BAD_TRANSFEREE, STOPPED -> false;

@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.call;
 
 import dev.keelson.api.etcd.answer.EtcdError;
-import dev.keelson.api.etcd.page.Texts;
+import dev.keelson.api.etcd.page.TextResponses;
 import dev.keelson.api.proto.etcd.LeaseGrpc;
 import dev.keelson.api.proto.etcd.MaintenanceGrpc;
 import dev.keelson.api.proto.etcd.WatchGrpc;
@@ -56,7 +56,7 @@ public record RecoveryRequired(Replica replica) implements ServerInterceptor {
 
   /** Uses the error code of a v2 request that timed out. */
   private byte[] v2Error() {
-    return Texts.bytes(
+    return TextResponses.bytes(
         "{\"errorCode\":300,\"message\":\"Raft Internal Error\",\"cause\":\"" + error().text() + "\",\"index\":0}\n");
   }
 }

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionException;
 
 /** Runs rare, slow tasks on the thread "chores": hashes, file compaction, and waits for either. Thread-safe. */
 public final class SlowTasks implements AutoCloseable {
-  private final Readers thread = new Readers("chores", 1, Limits.CHORES_WAITING_MAX);
+  private final Readers thread = new Readers("chores", 1, Limits.SLOW_TASKS_WAITING_MAX);
 
   public <A> CompletableFuture<A> run(Callable<A> task) {
     return CompletableFuture.supplyAsync(() -> call(task), thread);

@@ -33,7 +33,7 @@ public final class TimedApplier implements Applier {
     return commits;
   }
 
-  /** Returns the number of entries that took longer than {@link Limits#APPLY_EXPECTED_MAX}. */
+  /** Returns the number of entries that took longer than {@link Limits#SLOW_APPLY_THRESHOLD}. */
   public long slow() {
     return slow.get();
   }
@@ -44,7 +44,7 @@ public final class TimedApplier implements Applier {
     List<Reply> replies = applier.apply(at, submissions);
     long took = time.monotonicNanos() - started;
     commits.add(took);
-    if (took > Limits.APPLY_EXPECTED_MAX.toNanos()) {
+    if (took > Limits.SLOW_APPLY_THRESHOLD.toNanos()) {
       slow.incrementAndGet();
     }
     for (int i = 0; i < replies.size(); i++) {

@@ -12,21 +12,22 @@ import io.grpc.Status;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Creates gRPC methods from {@link Verb}s. */
+/** Creates gRPC methods from {@link UnaryHandler}s. */
 public final class Unary {
   private Unary() {}
 
-  public static <Q, A> ServerMethodDefinition<Q, A> method(MethodDescriptor<Q, A> descriptor, Verb<Q, A> verb) {
+  public static <Q, A> ServerMethodDefinition<Q, A> method(MethodDescriptor<Q, A> descriptor,
+      UnaryHandler<Q, A> handler) {
     return ServerMethodDefinition.create(descriptor, (call, _) -> {
       call.request(2); // one message, and space to notice a second one
-      return new OneRequest<>(call, verb);
+      return new OneRequest<>(call, handler);
     });
   }
 
   /** Creates a method whose responses serialize themselves. */
   public static <Q> ServerMethodDefinition<Q, WireMessage> wire(
-      MethodDescriptor<Q, ?> descriptor, Verb<Q, WireMessage> verb) {
-    return method(descriptor.toBuilder(descriptor.getRequestMarshaller(), WireMarshaller.INSTANCE).build(), verb);
+      MethodDescriptor<Q, ?> descriptor, UnaryHandler<Q, WireMessage> handler) {
+    return method(descriptor.toBuilder(descriptor.getRequestMarshaller(), WireMarshaller.INSTANCE).build(), handler);
   }
 
   /** Returns a failed future, with which a handler rejects a request. */
@@ -36,12 +37,12 @@ public final class Unary {
 
   private static final class OneRequest<Q, A> extends ServerCall.Listener<Q> {
     private final ServerCall<Q, A> call;
-    private final Verb<Q, A> verb;
+    private final UnaryHandler<Q, A> handler;
     private @Nullable Q request;
 
-    OneRequest(ServerCall<Q, A> call, Verb<Q, A> verb) {
+    OneRequest(ServerCall<Q, A> call, UnaryHandler<Q, A> handler) {
       this.call = call;
-      this.verb = verb;
+      this.handler = handler;
     }
 
     @Override
@@ -55,38 +56,38 @@ public final class Unary {
 
     @Override
     public void onHalfClose() {
-      Q whole = request;
-      if (whole == null) {
+      Q received = request;
+      if (received == null) {
         call.close(Status.INTERNAL.withDescription("Half-closed without a request"), new Metadata());
         return;
       }
-      CompletableFuture<A> answer;
+      CompletableFuture<A> response;
       try {
-        answer = verb.answer(whole);
-      } catch (RuntimeException broken) {
-        call.close(Errors.status(broken), new Metadata());
+        response = handler.handle(received);
+      } catch (RuntimeException thrown) {
+        call.close(Errors.status(thrown), new Metadata());
         return;
       }
-      var _ = answer.whenComplete(this::send);
+      var _ = response.whenComplete(this::send);
     }
 
-    private void send(@Nullable A answer, @Nullable Throwable failure) {
+    private void send(@Nullable A response, @Nullable Throwable failure) {
       if (call.isCancelled()) {
-        discard(answer);
+        discard(response);
         return;
       }
-      if (answer == null) {
+      if (response == null) {
         Throwable why = failure == null ? new IllegalStateException("the handler returned no response") : failure;
         call.close(Errors.status(why), new Metadata());
         return;
       }
       call.sendHeaders(new Metadata());
-      call.sendMessage(answer);
+      call.sendMessage(response);
       call.close(Status.OK, new Metadata());
     }
 
-    private void discard(@Nullable A answer) {
-      if (answer instanceof WireMessage.Chunked chunks) {
+    private void discard(@Nullable A response) {
+      if (response instanceof WireMessage.Chunked chunks) {
         chunks.close();
       }
     }

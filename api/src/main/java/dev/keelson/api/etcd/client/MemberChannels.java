@@ -39,7 +39,7 @@ public final class MemberChannels extends Channel implements AutoCloseable {
   private final ClientTls tls;
   private final int receiveBytesMax;
   private final SystemTime time = SystemTime.CLOCK;
-  private final AtomicInteger turn = new AtomicInteger();
+  private final AtomicInteger nextIndex = new AtomicInteger();
   private final AtomicLong reconnectedNanos = new AtomicLong(time.monotonicNanos());
   private volatile Map<URI, ManagedChannel> byEndpoint = Map.of();
   private boolean closed;
@@ -53,7 +53,7 @@ public final class MemberChannels extends Channel implements AutoCloseable {
   /** Callbacks of calls run on gRPC's event loops, and must not block. Fails if a TLS file cannot be used. */
   public static MemberChannels open(RemoteSettings remote, int receiveBytesMax) throws IOException {
     var opened = new MemberChannels(remote, new ClientTls(remote.security()), receiveBytesMax);
-    opened.use(remote.endpoints());
+    opened.setEndpoints(remote.endpoints());
     return opened;
   }
 
@@ -67,7 +67,7 @@ public final class MemberChannels extends Channel implements AutoCloseable {
   }
 
   /** Sends new calls to these endpoints, which must not be empty. Open calls to other endpoints continue. */
-  public synchronized void use(List<URI> endpoints) {
+  public synchronized void setEndpoints(List<URI> endpoints) {
     if (closed) {
       return;
     }
@@ -133,7 +133,7 @@ public final class MemberChannels extends Channel implements AutoCloseable {
       reconnect();
     }
     var usable = connected.isEmpty() ? notFailed(all) : connected;
-    return usable.get(Math.floorMod(turn.getAndIncrement(), usable.size())).newCall(method, options);
+    return usable.get(Math.floorMod(nextIndex.getAndIncrement(), usable.size())).newCall(method, options);
   }
 
   private static List<ManagedChannel> notFailed(List<ManagedChannel> all) {

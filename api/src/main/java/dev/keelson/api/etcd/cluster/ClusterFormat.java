@@ -36,7 +36,7 @@ public final class ClusterFormat {
   /**
    * @param confirms whether the member reads the format; an unreachable member that never started is no obstacle
    */
-  private record Answer(long id, boolean confirms, Optional<String> obstacle) {}
+  private record Confirmation(long id, boolean confirms, Optional<String> obstacle) {}
 
   public ClusterFormat(Backend backend, Query query) {
     this.backend = backend;
@@ -61,7 +61,7 @@ public final class ClusterFormat {
     }
     return inUse() >= format
         ? CompletableFuture.completedFuture(Optional.empty())
-        : backend.reads().confirmed().thenComposeAsync(_ -> raise(format), THREADS);
+        : backend.reads().barrier().thenComposeAsync(_ -> raise(format), THREADS);
   }
 
   /** Blocks while it queries the members. */
@@ -73,14 +73,15 @@ public final class ClusterFormat {
       return CompletableFuture.completedFuture(Optional.of("a downgrade is enabled, which rules out data format "
           + format + "; run 'keelson-etcdctl downgrade cancel' first"));
     }
-    List<Answer> answers = members().stream()
-        .map(member -> CompletableFuture.supplyAsync(() -> ask(member, format), THREADS)).toList()
+    List<Confirmation> confirmations = members().stream()
+        .map(member -> CompletableFuture.supplyAsync(() -> queryMember(member, format), THREADS)).toList()
         .stream().map(CompletableFuture::join).toList();
-    Optional<String> obstacle = answers.stream().flatMap(answer -> answer.obstacle().stream()).findFirst();
+    Optional<String> obstacle = confirmations.stream().flatMap(confirmation -> confirmation.obstacle().stream())
+        .findFirst();
     if (obstacle.isPresent()) {
       return CompletableFuture.completedFuture(obstacle);
     }
-    var readers = answers.stream().filter(Answer::confirms).map(Answer::id).toList();
+    var readers = confirmations.stream().filter(Confirmation::confirms).map(Confirmation::id).toList();
     return backend.proposals().submit(new Command.RaiseFormat(format, readers))
         // The command has no effect if another member has started meanwhile, which is then queried too.
         .thenComposeAsync(_ -> raise(format), THREADS);
@@ -92,18 +93,19 @@ public final class ClusterFormat {
     }
   }
 
-  private Answer ask(Member member, int format) {
+  private Confirmation queryMember(Member member, int format) {
     boolean started = !member.name().isEmpty();
     String subject = "member " + (started ? member.name() : Long.toHexString(member.id()));
     try {
       return member.id() == backend.headers().memberId() || query.newestFormat(member) >= format
-          ? new Answer(member.id(), true, Optional.empty())
-          : new Answer(member.id(), false, Optional.of(
+          ? new Confirmation(member.id(), true, Optional.empty())
+          : new Confirmation(member.id(), false, Optional.of(
               subject + " runs an older release, which cannot read data format " + format + "; upgrade it first"));
-    } catch (IOException silent) {
-      return new Answer(member.id(), false, started ? Optional.of(subject + " has to confirm that it reads data format "
-          + format + ", but does not respond (" + Causes.ofConnection(silent) + "); start it or remove it")
-          : Optional.empty());
+    } catch (IOException unreachable) {
+      return new Confirmation(member.id(), false, started
+          ? Optional.of(subject + " has to confirm that it reads data format "
+          + format + ", but does not respond (" + Causes.describeConnectionError(unreachable)
+          + "); start it or remove it") : Optional.empty());
     }
   }
 }

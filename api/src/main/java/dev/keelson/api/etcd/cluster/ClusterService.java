@@ -48,36 +48,36 @@ public final class ClusterService {
   private CompletableFuture<MemberAddResponse> add(MemberAddRequest request) {
     List<String> urls;
     try {
-      urls = PeerUrls.sound(request.getPeerURLsList());
-    } catch (PeerUrls.Wrong _) {
+      urls = PeerUrls.validateAndSort(request.getPeerURLsList());
+    } catch (PeerUrls.InvalidUrlException _) {
       return Unary.refused(EtcdError.BAD_MEMBER_URLS);
     }
-    return changes.add(urls, request.getIsLearner()).thenApply(ClusterService::changed)
+    return changes.add(urls, request.getIsLearner()).thenApply(ClusterService::requireChanged)
         .thenApply(changed -> MemberAddResponse.newBuilder().setHeader(backend.headers().plain())
             .setMember(message(changed.member())).addAllMembers(messages(changed)).build());
   }
 
   private CompletableFuture<MemberRemoveResponse> remove(MemberRemoveRequest request) {
-    return changes.remove(request.getID()).thenApply(ClusterService::changed)
+    return changes.remove(request.getID()).thenApply(ClusterService::requireChanged)
         .thenApply(changed -> MemberRemoveResponse.newBuilder().setHeader(backend.headers().plain())
             .addAllMembers(messages(changed)).build());
   }
 
   /** Does not validate the URLs, as in etcd. */
   private CompletableFuture<MemberUpdateResponse> update(MemberUpdateRequest request) {
-    return changes.move(request.getID(), request.getPeerURLsList()).thenApply(ClusterService::changed)
+    return changes.updatePeerUrls(request.getID(), request.getPeerURLsList()).thenApply(ClusterService::requireChanged)
         .thenApply(changed -> MemberUpdateResponse.newBuilder().setHeader(backend.headers().plain())
             .addAllMembers(messages(changed)).build());
   }
 
   private CompletableFuture<MemberPromoteResponse> promote(MemberPromoteRequest request) {
-    return changes.promote(request.getID()).thenApply(ClusterService::changed)
+    return changes.promote(request.getID()).thenApply(ClusterService::requireChanged)
         .thenApply(changed -> MemberPromoteResponse.newBuilder().setHeader(backend.headers().plain())
             .addAllMembers(messages(changed)).build());
   }
 
   /** Throws etcd's error unless the change was made. */
-  public static Outcome.Changed changed(Outcome outcome) {
+  public static Outcome.Changed requireChanged(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Changed changed -> changed;
       case Outcome.Refused(var refusal) -> throw Errors.of(refusal).exception();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class ClusterVersion {
-  private static final Duration ANSWERS_VALID = Duration.ofSeconds(5);
+  private static final Duration RESPONSE_TTL = Duration.ofSeconds(5);
   /** If a member takes longer, its previous response is used. */
   private static final long WAIT_MILLIS = 500;
   private static final Executor THREADS = Threads.executor("cluster version");
@@ -33,7 +33,7 @@ public final class ClusterVersion {
   private final ClusterFormat.Query query;
   private final Time time;
   /** The members whose last response came from an earlier release. */
-  private final Set<Long> older = ConcurrentHashMap.newKeySet();
+  private final Set<Long> olderMembers = ConcurrentHashMap.newKeySet();
   private @Nullable CompletableFuture<Void> round;
   private long roundNanos;
 
@@ -49,29 +49,29 @@ public final class ClusterVersion {
     if (store.format() >= DataFormat.THIRD) { // no earlier release can be a member
       return CompletableFuture.completedFuture(ServerVersion.MINOR);
     }
-    return round().thenApply(_ -> byLastAnswers());
+    return round().thenApply(_ -> fromLastResponses());
   }
 
   /** Like {@link #minor}, but does not wait for the members: their responses are used by the next call. */
   public String lastMinor() {
-    return minor().getNow(byLastAnswers());
+    return minor().getNow(fromLastResponses());
   }
 
-  private String byLastAnswers() {
-    return older.isEmpty() && !store.isDowngrading() ? ServerVersion.MINOR : ServerVersion.PREVIOUS_MINOR;
+  private String fromLastResponses() {
+    return olderMembers.isEmpty() && !store.isDowngrading() ? ServerVersion.MINOR : ServerVersion.PREVIOUS_MINOR;
   }
 
   /** Returns the body of {@code /version}. */
-  public CompletableFuture<String> page() {
+  public CompletableFuture<String> versionJson() {
     return minor().thenApply(minor -> "{\"etcdserver\":\"%s\",\"etcdcluster\":\"%s.0\",\"storage\":\"%s\"}"
         .formatted(ServerVersion.SERVER, minor, ServerVersion.storage(store.isDowngrading())));
   }
 
   private synchronized CompletableFuture<Void> round() {
     long now = time.monotonicNanos();
-    if (round == null || now - roundNanos > ANSWERS_VALID.toNanos()) {
+    if (round == null || now - roundNanos > RESPONSE_TTL.toNanos()) {
       roundNanos = now;
-      round = CompletableFuture.supplyAsync(this::others, THREADS).thenCompose(this::askAll)
+      round = CompletableFuture.supplyAsync(this::others, THREADS).thenCompose(this::queryAll)
           .completeOnTimeout(null, WAIT_MILLIS, TimeUnit.MILLISECONDS);
     }
     return round;
@@ -83,19 +83,19 @@ public final class ClusterVersion {
     }
   }
 
-  private CompletableFuture<Void> askAll(List<Member> members) {
-    older.retainAll(members.stream().map(Member::id).toList());
+  private CompletableFuture<Void> queryAll(List<Member> members) {
+    olderMembers.retainAll(members.stream().map(Member::id).toList());
     return CompletableFuture.allOf(members.stream()
-        .map(member -> CompletableFuture.runAsync(() -> ask(member), THREADS))
+        .map(member -> CompletableFuture.runAsync(() -> queryMember(member), THREADS))
         .toArray(CompletableFuture<?>[]::new));
   }
 
-  private void ask(Member member) {
+  private void queryMember(Member member) {
     try {
       if (query.newestFormat(member) < DataFormat.THIRD) {
-        older.add(member.id());
+        olderMembers.add(member.id());
       } else {
-        older.remove(member.id());
+        olderMembers.remove(member.id());
       }
     } catch (IOException _) {
       // Keep the member's previous response.

@@ -24,17 +24,17 @@ public final class LearnerQueries implements LeaderQueries {
     this.replica = replica;
   }
 
-  static byte[] question(long memberId) {
+  static byte[] encodeQuery(long memberId) {
     return ByteBuffer.allocate(1 + Long.BYTES).put(KIND).putLong(memberId).array();
   }
 
-  static boolean isReady(byte[] answer) {
-    return answer[0] == READY;
+  static boolean isReady(byte[] response) {
+    return response[0] == READY;
   }
 
   @Override
-  public CompletableFuture<byte[]> answer(byte[] question) {
-    boolean ready = isReady(ByteBuffer.wrap(question).getLong(1));
+  public CompletableFuture<byte[]> respond(byte[] query) {
+    boolean ready = isReady(ByteBuffer.wrap(query).getLong(1));
     return CompletableFuture.completedFuture(new byte[] {ready ? READY : 0});
   }
 

@@ -19,7 +19,7 @@ import java.util.function.Function;
 /** Adds, removes and changes members, for both APIs. Thread-safe and non-blocking. */
 public final class MemberChanges {
   /** A promotion returns once the new vote counts, so another member can then be removed. etcdctl waits 5 s. */
-  private static final Duration VOTE_MAX = Duration.ofSeconds(4);
+  private static final Duration VOTER_TIMEOUT = Duration.ofSeconds(4);
 
   private final Backend backend;
   private final ClusterFormat format;
@@ -55,7 +55,7 @@ public final class MemberChanges {
     long unixSeconds = TimeUnit.NANOSECONDS.toSeconds(time.unixNanos());
     long id = MemberIds.member(peerUrls, Long.toString(unixSeconds));
     var member = new Member(id, "", peerUrls, List.of(), learner);
-    return learner ? addLearner(member) : unlessObjected(id, new Command.AddMember(member), check::objectionToAdd);
+    return learner ? addLearner(member) : checkAndChange(id, new Command.AddMember(member), check::objectionToAdd);
   }
 
   /** Only a second learner needs the command with a limit, which the first release cannot read. */
@@ -64,8 +64,8 @@ public final class MemberChanges {
     if (learnersMax == 0) {
       return CompletableFuture.completedFuture(tooMany);
     }
-    return unlessObjected(member.id(), new Command.AddMember(member), check::objectionToGrow).thenCompose(outcome -> {
-      if (!outcome.equals(tooMany) || learnersMax == Command.AddMember.USUAL_LEARNERS_MAX) {
+    return checkAndChange(member.id(), new Command.AddMember(member), check::objectionToGrow).thenCompose(outcome -> {
+      if (!outcome.equals(tooMany) || learnersMax == Command.AddMember.DEFAULT_LEARNERS_MAX) {
         return CompletableFuture.completedFuture(outcome);
       }
       return format.require(DataFormat.THIRD).thenCompose(obstacle -> obstacle.isPresent()
@@ -75,7 +75,7 @@ public final class MemberChanges {
   }
 
   public CompletableFuture<Outcome> remove(long id) {
-    return unlessObjected(id, new Command.RemoveMember(id), members -> check.objectionToRemove(id, members));
+    return checkAndChange(id, new Command.RemoveMember(id), members -> check.objectionToRemove(id, members));
   }
 
   /** Promotes a learner if it has nearly all of the log. */
@@ -84,18 +84,18 @@ public final class MemberChanges {
       if (members.stream().noneMatch(member -> member.id() == id && member.learner())) {
         return change(id, new Command.PromoteMember(id)); // the store refuses it with the exact reason
       }
-      return backend.replica().askLeader(LearnerQueries.question(id), timeout).thenCompose(answer -> {
-        if (!LearnerQueries.isReady(answer)) {
+      return backend.replica().queryLeader(LearnerQueries.encodeQuery(id), timeout).thenCompose(response -> {
+        if (!LearnerQueries.isReady(response)) {
           return CompletableFuture.completedFuture(new Outcome.NotInSync());
         }
-        return unlessObjected(id, new Command.PromoteMember(id), check::objectionToPromote);
+        return checkAndChange(id, new Command.PromoteMember(id), check::objectionToPromote);
       });
     }).thenCompose(outcome -> outcome instanceof Outcome.Changed
-        ? backend.replica().awaitVoter(id, VOTE_MAX).thenApply(_ -> outcome)
+        ? backend.replica().awaitVoter(id, VOTER_TIMEOUT).thenApply(_ -> outcome)
         : CompletableFuture.completedFuture(outcome));
   }
 
-  public CompletableFuture<Outcome> move(long id, List<String> peerUrls) {
+  public CompletableFuture<Outcome> updatePeerUrls(long id, List<String> peerUrls) {
     return change(id, new Command.ChangeMember(id, peerUrls));
   }
 
@@ -114,7 +114,7 @@ public final class MemberChanges {
         ? list().thenApply(objection) : CompletableFuture.completedFuture(Optional.empty());
   }
 
-  private CompletableFuture<Outcome> unlessObjected(
+  private CompletableFuture<Outcome> checkAndChange(
       long id, Command command, Function<List<Member>, Optional<Outcome>> objection) {
     if (!strict) {
       return change(id, command);
@@ -125,7 +125,7 @@ public final class MemberChanges {
   }
 
   private CompletableFuture<Outcome> change(long id, Command command) {
-    return backend.proposals().reply(command).thenApply(reply -> outcome(id, reply));
+    return backend.proposals().submitRaw(command).thenApply(reply -> outcome(id, reply));
   }
 
   private static Outcome outcome(long id, Reply reply) {

@@ -22,7 +22,7 @@ public final class MembershipUpdates implements CommitListener {
     this.selfId = identity.memberId();
     this.store = store;
     this.replica = replica;
-    noteRole(identity.members());
+    updateRole(identity.members());
   }
 
   /** Whether this member is a learner. Any thread may call this. */
@@ -47,7 +47,7 @@ public final class MembershipUpdates implements CommitListener {
   }
 
   /** Keeps the role if this member is not listed: early member lists in the log lack members that joined later. */
-  private void noteRole(List<Member> members) {
+  private void updateRole(List<Member> members) {
     members.stream().filter(member -> member.id() == selfId).forEach(self -> learner.set(self.learner()));
   }
 
@@ -59,8 +59,8 @@ public final class MembershipUpdates implements CommitListener {
     try (View view = store.view()) {
       List<Member> members = view.members();
       if (!members.isEmpty()) {
-        noteRole(members);
-        replica.members(members, Set.copyOf(view.removedMembers()));
+        updateRole(members);
+        replica.setMembers(members, Set.copyOf(view.removedMembers()));
       }
     }
   }

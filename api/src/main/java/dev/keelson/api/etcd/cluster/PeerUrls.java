@@ -10,10 +10,10 @@ public final class PeerUrls {
   private static final Set<String> SCHEMES = Set.of("http", "https", "unix", "unixs");
 
   /** The URLs are invalid. Messages match those of Go and etcd. */
-  public static final class Wrong extends Exception {
+  public static final class InvalidUrlException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    public Wrong(String message) {
+    public InvalidUrlException(String message) {
       super(message);
     }
   }
@@ -21,33 +21,33 @@ public final class PeerUrls {
   private PeerUrls() {}
 
   /** Validates the URLs and returns them sorted, as etcd stores them. */
-  public static List<String> sound(List<String> urls) throws Wrong {
+  public static List<String> validateAndSort(List<String> urls) throws InvalidUrlException {
     for (String url : urls) {
       check(url.strip());
     }
     if (urls.isEmpty()) {
-      throw new Wrong("no valid URLs given");
+      throw new InvalidUrlException("no valid URLs given");
     }
     return urls.stream().map(String::strip).sorted().toList();
   }
 
-  private static void check(String url) throws Wrong {
+  private static void check(String url) throws InvalidUrlException {
     var parts = URL.matcher(url);
     if (!parts.matches() || (parts.group(1) == null && url.split("/", 2)[0].contains(":"))) {
-      throw new Wrong("parse \"" + url + "\": first path segment in URL cannot contain colon");
+      throw new InvalidUrlException("parse \"" + url + "\": first path segment in URL cannot contain colon");
     }
     if (!SCHEMES.contains(String.valueOf(parts.group(1)))) {
-      throw new Wrong("URL scheme must be http, https, unix, or unixs: " + url);
+      throw new InvalidUrlException("URL scheme must be http, https, unix, or unixs: " + url);
     }
     if (String.valueOf(parts.group(1)).startsWith("unix") && url.matches("unixs?:///[^\\s,]+")) {
       return;
     }
     var host = parts.group(2) == null ? "" : parts.group(2);
     if (!host.matches(".*:[^:\\]]*")) {
-      throw new Wrong("URL address does not have the form \"host:port\": " + url);
+      throw new InvalidUrlException("URL address does not have the form \"host:port\": " + url);
     }
     if (!String.valueOf(parts.group(3)).isEmpty()) {
-      throw new Wrong("URL must not contain a path: " + url);
+      throw new InvalidUrlException("URL must not contain a path: " + url);
     }
   }
 }

@@ -16,10 +16,10 @@ public final class QueryRouter implements LeaderQueries {
   }
 
   @Override
-  public CompletableFuture<byte[]> answer(byte[] question) {
-    LeaderQueries handler = question.length == 0 ? null : handlers.get(question[0]);
+  public CompletableFuture<byte[]> respond(byte[] query) {
+    LeaderQueries handler = query.length == 0 ? null : handlers.get(query[0]);
     return handler == null
         ? CompletableFuture.failedFuture(new IllegalArgumentException("unknown type of leader query"))
-        : handler.answer(question);
+        : handler.respond(query);
   }
 }

@@ -63,15 +63,15 @@ public final class AutoCompactor {
   }
 
   private void compact(long target) {
-    long begunNanos = time.monotonicNanos();
+    long startNanos = time.monotonicNanos();
     LOG.atInfo().addKeyValue("revision", target).log("starting auto " + kind + " compaction");
     loop.deliver(
         replica.propose(new Command.Compact(target), timeout),
-        (reply, failure) -> ended(target, begunNanos, reply, failure));
+        (reply, failure) -> onCompactionResult(target, startNanos, reply, failure));
   }
 
-  private void ended(long target, long begunNanos, @Nullable Reply reply, @Nullable Throwable failure) {
-    if (reply == null || !done(reply)) {
+  private void onCompactionResult(long target, long startNanos, @Nullable Reply reply, @Nullable Throwable failure) {
+    if (reply == null || !succeeded(reply)) {
       LOG.atWarn().addKeyValue("revision", target)
           .addKeyValue("error", failure == null ? reply : failure)
           .log("failed auto " + kind + " compaction");
@@ -80,12 +80,12 @@ public final class AutoCompactor {
     long nowNanos = time.monotonicNanos();
     schedule.compacted(nowNanos, target);
     LOG.atInfo().addKeyValue("revision", target)
-        .addKeyValue("took", TimeUnit.NANOSECONDS.toMillis(nowNanos - begunNanos) + "ms")
+        .addKeyValue("took", TimeUnit.NANOSECONDS.toMillis(nowNanos - startNanos) + "ms")
         .log("completed auto " + kind + " compaction");
   }
 
   /** A revision that is already compacted counts as success. */
-  private static boolean done(Reply reply) {
+  private static boolean succeeded(Reply reply) {
     return !(reply instanceof Reply.Refused(var _, var refusal)) || refusal instanceof Refusal.Compacted;
   }
 }

@@ -20,18 +20,18 @@ public record AuthSettings(
     tokenOptions = Map.copyOf(tokenOptions);
   }
 
-  static AuthSettings read(Values values) throws ConfigException {
+  static AuthSettings read(FlagValues values) throws ConfigException {
     var parts = values.list("auth-token");
     TokenKind kind = switch (parts.isEmpty() ? "" : parts.getFirst()) {
       case "simple", "" -> TokenKind.SIMPLE;
       case "jwt" -> TokenKind.JWT;
-      default -> throw values.wrong("auth-token", "expected 'simple', or 'jwt' with its options");
+      default -> throw values.invalidValue("auth-token", "expected 'simple', or 'jwt' with its options");
     };
     var options = new LinkedHashMap<String, String>();
     for (String option : parts.subList(Math.min(1, parts.size()), parts.size())) {
       int equals = option.indexOf('=');
       if (equals <= 0) {
-        throw values.wrong("auth-token", "expected options such as ttl=10m, got " + option);
+        throw values.invalidValue("auth-token", "expected options such as ttl=10m, got " + option);
       }
       options.put(option.substring(0, equals), option.substring(equals + 1));
     }

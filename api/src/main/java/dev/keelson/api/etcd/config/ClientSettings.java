@@ -22,7 +22,7 @@ public record ClientSettings(
     int txnOpsMax,
     long concurrentStreamsMax,
     KeepAlive keepAlive,
-    Pages pages,
+    CorsSettings pages,
     long quotaBytes) {
   /** The Unix sockets for clients and for metrics. */
   public record Sockets(List<UnixSocket> clients, List<UnixSocket> metrics) {
@@ -36,8 +36,8 @@ public record ClientSettings(
   public record KeepAlive(Duration intervalMin, Duration interval, Duration timeout) {}
 
   /** The values of {@code --cors} and {@code --host-whitelist}; {@code *} means all. Empty if the flag is unset. */
-  public record Pages(Set<String> origins, Set<String> hosts) {
-    public Pages {
+  public record CorsSettings(Set<String> origins, Set<String> hosts) {
+    public CorsSettings {
       origins = Set.copyOf(origins);
       hosts = Set.copyOf(hosts);
     }
@@ -53,13 +53,13 @@ public record ClientSettings(
     metricsPlaces = List.copyOf(metricsPlaces);
   }
 
-  static ClientSettings read(Values values) throws ConfigException {
-    TlsSettings tls = TlsSettings.ofClients(values);
+  static ClientSettings read(FlagValues values) throws ConfigException {
+    TlsSettings tls = TlsSettings.forClients(values);
     return new ClientSettings(
-        both(Urls.bindable(values, "listen-client-urls", tls), Urls.bindable(values, HTTP_URLS, tls)),
+        concat(Urls.bindable(values, "listen-client-urls", tls), Urls.bindable(values, HTTP_URLS, tls)),
         Urls.bindable(values, "listen-metrics-urls", tls),
         new Sockets(
-            both(Urls.sockets(values, "listen-client-urls", tls), Urls.sockets(values, HTTP_URLS, tls)),
+            concat(Urls.sockets(values, "listen-client-urls", tls), Urls.sockets(values, HTTP_URLS, tls)),
             Urls.sockets(values, "listen-metrics-urls", tls)),
         tls,
         (int) values.number("max-request-bytes", 1, REQUEST_BYTES_MAX),
@@ -69,16 +69,16 @@ public record ClientSettings(
             values.duration("grpc-keepalive-min-time"),
             values.duration("grpc-keepalive-interval"),
             values.duration("grpc-keepalive-timeout")),
-        new Pages(given(values, "cors"), given(values, "host-whitelist")),
+        new CorsSettings(given(values, "cors"), given(values, "host-whitelist")),
         values.number("quota-backend-bytes", Long.MIN_VALUE, Long.MAX_VALUE));
   }
 
-  private static Set<String> given(Values values, String flag) {
+  private static Set<String> given(FlagValues values, String flag) {
     return values.isGiven(flag) ? Set.copyOf(values.list(flag)) : Set.of();
   }
 
   /** With separate HTTP URLs, etcd serves only gRPC on the client URLs. Here, every URL serves both. */
-  private static <T> List<T> both(List<T> clients, List<T> http) {
+  private static <T> List<T> concat(List<T> clients, List<T> http) {
     return Stream.concat(clients.stream(), http.stream()).toList();
   }
 }

@@ -27,7 +27,7 @@ public record ClusterSettings(
     clientUrls = List.copyOf(clientUrls);
   }
 
-  static ClusterSettings read(Values values, String ownName) throws ConfigException {
+  static ClusterSettings read(FlagValues values, String ownName) throws ConfigException {
     if (values.isGiven("listen-client-urls") && !values.isGiven("advertise-client-urls")) {
       throw new ConfigException("--advertise-client-urls is required when --listen-client-urls is set explicitly. "
           + "Set it to the URLs at which clients reach this member. See 'etcd --help'.");
@@ -60,7 +60,7 @@ public record ClusterSettings(
     return registry.isPresent() || discoveryCluster.isPresent();
   }
 
-  private static Optional<Discovery> discovery(Values values) {
+  private static Optional<Discovery> discovery(FlagValues values) {
     var domain = values.text("discovery-srv");
     return domain.isEmpty()
         ? Optional.empty() : Optional.of(new Discovery(domain, values.text("discovery-srv-name")));

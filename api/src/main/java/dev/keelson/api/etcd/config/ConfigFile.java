@@ -27,14 +27,14 @@ import org.jspecify.annotations.Nullable;
 /** Reads etcd's YAML configuration file: flag names as keys, and sections for TLS, discovery and sockets. */
 final class ConfigFile {
   /** Maps each section to the prefix that turns its keys into flag names. */
-  private static final Map<String, String> BLOCKS = Map.of(
+  private static final Map<String, String> SECTIONS = Map.of(
       "client-transport-security", "",
       "peer-transport-security", "peer-",
       "discovery-config", "discovery-",
       "socket-options", "socket-");
 
   /** Section keys whose flag has a different name. */
-  private static final Map<String, String> OTHER_NAMES = Map.of(
+  private static final Map<String, String> KEY_ALIASES = Map.of(
       "peer-allowed-cn", "peer-cert-allowed-cn",
       "peer-allowed-cns", "peer-cert-allowed-cn",
       "peer-allowed-hostname", "peer-cert-allowed-hostname",
@@ -82,8 +82,8 @@ final class ConfigFile {
     }
   }
 
-  Values values() {
-    return new Values(values, GivenFlags.Source.FILE);
+  FlagValues values() {
+    return new FlagValues(values, GivenFlags.Source.FILE);
   }
 
   List<String> warnings() {
@@ -95,7 +95,7 @@ final class ConfigFile {
     var message = String.valueOf(invalid.getMessage());
     var key = NAMED_KEY.matcher(message);
     int line = key.find() ? lineByFlag.getOrDefault(key.group(1), 0) : 0;
-    return new ConfigException(invalid.exitCode(), file.place(line) + ": " + message);
+    return new ConfigException(invalid.exitCode(), file.location(line) + ": " + message);
   }
 
   private void parse() throws IOException {
@@ -125,7 +125,7 @@ final class ConfigFile {
     } catch (JsonProcessingException _) {
       // etcd ignores further documents too.
     }
-    warnings.add(file.place(parser.currentTokenLocation().getLineNr()) + ": only the first YAML document is read");
+    warnings.add(file.location(parser.currentTokenLocation().getLineNr()) + ": only the first YAML document is read");
   }
 
   /** The parser's message quotes the file in indented lines, for the start of a construct and for the error. */
@@ -145,27 +145,27 @@ final class ConfigFile {
       var key = parser.currentName();
       var name = (prefix == null ? "" : prefix) + key.toLowerCase(Locale.ROOT); // as Go matches the keys of JSON
       parser.nextToken();
-      var block = prefix == null ? BLOCKS.get(name) : null;
+      var block = prefix == null ? SECTIONS.get(name) : null;
       if (block != null && parser.currentToken() == JsonToken.START_OBJECT) {
         readMap(parser, block);
         continue;
       }
       JsonNode node = parser.readValueAsTree();
-      var flag = Flags.named(prefix == null ? name : OTHER_NAMES.getOrDefault(name, name));
+      var flag = Flags.named(prefix == null ? name : KEY_ALIASES.getOrDefault(name, name));
       if (block != null && (!node.isEmpty() || !node.asText("").isEmpty())) {
         throw file.error(line, "\"" + key + "\" must be followed by indented settings, not by a value");
       } else if (flag.isPresent()) {
         put(flag.get(), node, line);
       } else if (block == null) {
-        unknown(key, line);
+        reportUnknownKey(key, line);
       }
     }
   }
 
   /** etcd ignores unknown keys, and a file for another version of it may have some. */
-  private void unknown(String key, int line) {
+  private void reportUnknownKey(String key, int line) {
     var problem = Typography.problem(key);
-    var text = file.place(line) + ": unknown setting " + GoQuote.quote(key);
+    var text = file.location(line) + ": unknown setting " + GoQuote.quote(key);
     if (problem.isPresent()) {
       mistakes.add(text + ", which has " + problem.get());
       return;
@@ -183,12 +183,12 @@ final class ConfigFile {
       return;
     }
     if (values.put(flag.name(), text) != null) {
-      warnings.add(file.place(line) + ": \"" + flag.name() + "\" is set again; this value replaces the earlier one");
+      warnings.add(file.location(line) + ": \"" + flag.name() + "\" is set again; this value replaces the earlier one");
     }
     lineByFlag.put(flag.name(), line);
     // Inside a value, such characters may be part of a path.
     Typography.problem(text.charAt(0)).or(() -> Typography.problem(text.charAt(text.length() - 1))).ifPresent(
-        problem -> mistakes.add(file.place(line) + ": the value of \"" + flag.name() + "\" has " + problem));
+        problem -> mistakes.add(file.location(line) + ": the value of \"" + flag.name() + "\" has " + problem));
   }
 
   private static String text(Flag flag, JsonNode node) {

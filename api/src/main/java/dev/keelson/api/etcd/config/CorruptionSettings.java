@@ -17,7 +17,7 @@ public record CorruptionSettings(
   private static final String COMPACTION_INTERVAL = "compact-hash-check-time";
   private static final Duration SERVER_INTERVAL = Duration.ofHours(1);
 
-  static CorruptionSettings read(Values values, FeatureGates gates) throws ConfigException {
+  static CorruptionSettings read(FlagValues values, FeatureGates gates) throws ConfigException {
     // Release 0.2.0 started with any duration, so none is refused.
     var interval = values.positiveDurationOrDefault(INTERVAL);
     boolean afterCompactions = values.bool("compact-hash-check-enabled") || gates.compactHashCheck();

@@ -12,7 +12,7 @@ import java.util.Optional;
 public record DiscoveryCluster(
     String token, RemoteSettings remote, Duration dialTimeout, Duration requestTimeout, String user, String password) {
 
-  static Optional<DiscoveryCluster> read(Values values) throws ConfigException {
+  static Optional<DiscoveryCluster> read(FlagValues values) throws ConfigException {
     String token = values.text("discovery-token");
     if (token.isEmpty() != values.list("discovery-endpoints").isEmpty()) {
       throw new ConfigException("both --discovery-token and --discovery-endpoints must be set");
@@ -25,7 +25,7 @@ public record DiscoveryCluster(
     if (!user.isEmpty() && password.isEmpty()) {
       int colon = user.indexOf(':');
       if (colon < 0) {
-        throw values.wrong("discovery-user", "expected USER:PASSWORD, or set --discovery-password");
+        throw values.invalidValue("discovery-user", "expected USER:PASSWORD, or set --discovery-password");
       }
       password = user.substring(colon + 1);
       user = user.substring(0, colon);
@@ -34,7 +34,7 @@ public record DiscoveryCluster(
         positive(values, "discovery-request-timeout"), user, password));
   }
 
-  private static RemoteSettings remote(Values values) throws ConfigException {
+  private static RemoteSettings remote(FlagValues values) throws ConfigException {
     var own = TlsSettings.pair(values, "discovery-cert", "discovery-key");
     var security = new RemoteSettings.Security(values.text("discovery-cacert"), own.certificate(), own.key(),
         values.bool("discovery-insecure-skip-tls-verify"), "");
@@ -44,10 +44,10 @@ public record DiscoveryCluster(
         values.duration("discovery-keepalive-time"), positive(values, "discovery-keepalive-timeout"), false);
   }
 
-  private static Duration positive(Values values, String flag) throws ConfigException {
+  private static Duration positive(FlagValues values, String flag) throws ConfigException {
     Duration duration = values.duration(flag);
     if (!duration.isPositive()) {
-      throw values.wrong(flag, "expected a duration above zero");
+      throw values.invalidValue(flag, "expected a duration above zero");
     }
     return duration;
   }

@@ -37,13 +37,13 @@ final class Environment {
   static List<String> unrecognized(Map<String, String> variables) {
     return variables.entrySet().stream()
         .filter(variable -> variable.getKey().startsWith(PREFIX))
-        .filter(variable -> Flags.ALL.stream().noneMatch(flag -> names(flag, variable.getKey())))
+        .filter(variable -> Flags.ALL.stream().noneMatch(flag -> isVariableOf(flag, variable.getKey())))
         .map(variable -> variable.getKey() + "=" + variable.getValue())
         .sorted()
         .toList();
   }
 
-  private static boolean names(Flag flag, String variable) {
+  private static boolean isVariableOf(Flag flag, String variable) {
     return flag.environmentName().equals(variable)
         || flag.environmentName().replace(PREFIX, "ETCD_EXPERIMENTAL_").equals(variable);
   }

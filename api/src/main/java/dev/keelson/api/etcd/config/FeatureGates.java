@@ -21,13 +21,13 @@ record FeatureGates(Map<String, Boolean> given) {
       "FastLeaseKeepAlive", INITIAL_CORRUPT_CHECK, "LeaseCheckpointPersist", "PriorityRequest", "SetMemberLocalAddr",
       "StopGRPCServiceOnDefrag", "TxnModeWriteWithSharedBuffer");
 
-  static FeatureGates read(Values values) throws ConfigException {
+  static FeatureGates read(FlagValues values) throws ConfigException {
     var given = new LinkedHashMap<String, Boolean>();
     for (String gate : values.list(FLAG)) {
       int equals = gate.indexOf('=');
-      var on = Values.parseBool(gate.substring(equals + 1).strip());
+      var on = FlagValues.parseBool(gate.substring(equals + 1).strip());
       if (equals <= 0 || on.isEmpty()) {
-        throw values.wrong(FLAG, "expected a comma-separated list of NAME=true or NAME=false");
+        throw values.invalidValue(FLAG, "expected a comma-separated list of NAME=true or NAME=false");
       }
       given.put(gate.substring(0, equals).strip(), on.get());
     }
@@ -51,7 +51,7 @@ record FeatureGates(Map<String, Boolean> given) {
   }
 
   /** Returns the given gates that have no effect. */
-  List<String> idle() {
+  List<String> ineffective() {
     return given.keySet().stream()
         .filter(name -> KNOWN.contains(name) && !EFFECTIVE.contains(name))
         .filter(name -> !(ALWAYS_ON.contains(name) && given.getOrDefault(name, false)))

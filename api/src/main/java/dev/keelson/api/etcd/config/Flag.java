@@ -9,7 +9,7 @@ import java.util.Locale;
  * @param initial its default value
  * @param help one sentence
  */
-record Flag(String name, Kind kind, String initial, Area area, Meaning meaning, String help) {
+record Flag(String name, Kind kind, String initial, Area area, Support meaning, String help) {
   /** The type of the flag's value. */
   enum Kind {
     TEXT("<text>"),
@@ -55,7 +55,7 @@ record Flag(String name, Kind kind, String initial, Area area, Meaning meaning, 
   }
 
   /** Whether this server supports the flag. */
-  enum Meaning {
+  enum Support {
     /** It does what it does in etcd. */
     HERE,
     /** It tunes something that this server does not have; it is accepted, and the log says so. */

@@ -14,9 +14,9 @@ import static dev.keelson.api.etcd.config.Flag.Kind.DURATION;
 import static dev.keelson.api.etcd.config.Flag.Kind.LIST;
 import static dev.keelson.api.etcd.config.Flag.Kind.NUMBER;
 import static dev.keelson.api.etcd.config.Flag.Kind.TEXT;
-import static dev.keelson.api.etcd.config.Flag.Meaning.HERE;
-import static dev.keelson.api.etcd.config.Flag.Meaning.NONE;
-import static dev.keelson.api.etcd.config.Flag.Meaning.NOT_BUILT;
+import static dev.keelson.api.etcd.config.Flag.Support.HERE;
+import static dev.keelson.api.etcd.config.Flag.Support.NONE;
+import static dev.keelson.api.etcd.config.Flag.Support.NOT_BUILT;
 
 import java.util.List;
 import java.util.Map;

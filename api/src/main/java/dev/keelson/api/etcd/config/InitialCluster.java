@@ -17,7 +17,7 @@ public record InitialCluster(Map<String, List<String>> peerUrls, boolean given) 
   }
 
   /** Parses {@code name=url,name=url}. A name may repeat. */
-  static InitialCluster read(Values values, String ownName, List<String> ownUrls) throws ConfigException {
+  static InitialCluster read(FlagValues values, String ownName, List<String> ownUrls) throws ConfigException {
     if (!values.isGiven("initial-cluster")) {
       return new InitialCluster(Map.of(ownName, ownUrls), false);
     }
@@ -25,7 +25,7 @@ public record InitialCluster(Map<String, List<String>> peerUrls, boolean given) 
     for (String pair : values.list("initial-cluster")) {
       int equals = pair.indexOf('=');
       if (equals <= 0) {
-        throw values.wrong("initial-cluster", "expected pairs such as name=http://127.0.0.1:2380, got " + pair);
+        throw values.invalidValue("initial-cluster", "expected pairs such as name=http://127.0.0.1:2380, got " + pair);
       }
       String url = pair.substring(equals + 1);
       Urls.parse(values, "initial-cluster", url);

@@ -19,11 +19,11 @@ public record LogSettings(String level, List<String> outputs, boolean json) {
     outputs = List.copyOf(outputs);
   }
 
-  static LogSettings read(Values values) throws ConfigException {
+  static LogSettings read(FlagValues values) throws ConfigException {
     values.choice("logger", List.of("zap", "capnslog"));
     List<String> outputs = values.list("log-outputs").stream().map(LogSettings::output).distinct().toList();
     if (outputs.isEmpty()) {
-      throw values.wrong("log-outputs", "expected stderr, stdout or a file path");
+      throw values.invalidValue("log-outputs", "expected stderr, stdout or a file path");
     }
     return new LogSettings(
         values.choice("log-level", LEVELS),

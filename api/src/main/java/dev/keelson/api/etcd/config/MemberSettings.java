@@ -32,20 +32,21 @@ public record MemberSettings(
         peerSockets.stream().map(socket -> UnixDomainSocketAddress.of(socket.file()))).toList();
   }
 
-  static MemberSettings read(Values values) throws ConfigException {
-    TlsSettings peerTls = TlsSettings.ofPeers(values);
-    List<TcpAddress> places = Urls.bindable(values, "listen-peer-urls", peerTls);
+  static MemberSettings read(FlagValues values) throws ConfigException {
+    TlsSettings peerTls = TlsSettings.forPeers(values);
+    List<TcpAddress> addresses = Urls.bindable(values, "listen-peer-urls", peerTls);
     List<UnixSocket> sockets = Urls.sockets(values, "listen-peer-urls", peerTls);
-    if (Stream.concat(places.stream().map(TcpAddress::secure), sockets.stream().map(UnixSocket::secure))
+    if (Stream.concat(addresses.stream().map(TcpAddress::secure), sockets.stream().map(UnixSocket::secure))
         .distinct().count() > 1) {
-      throw values.wrong("listen-peer-urls", "use http:// URLs or https:// URLs, not both; unix:// counts as http://,"
+      throw values.invalidValue("listen-peer-urls",
+          "use http:// URLs or https:// URLs, not both; unix:// counts as http://,"
           + " and unixs:// as https://");
     }
     return new MemberSettings(
         name(values),
         dataDirectory(values),
         values.text("wal-dir"),
-        places,
+        addresses,
         sockets,
         peerTls,
         timing(values),
@@ -53,15 +54,15 @@ public record MemberSettings(
         !values.bool("unsafe-no-fsync"));
   }
 
-  private static String name(Values values) {
+  private static String name(FlagValues values) {
     return values.text("name").isEmpty() ? "default" : values.text("name");
   }
 
-  static Path dataDirectory(Values values) {
+  static Path dataDirectory(FlagValues values) {
     return Path.of(values.text("data-dir").isEmpty() ? name(values) + ".etcd" : values.text("data-dir"));
   }
 
-  private static Timing timing(Values values) throws ConfigException {
+  private static Timing timing(FlagValues values) throws ConfigException {
     long heartbeatMillis = values.number("heartbeat-interval", 1, 10_000);
     long electionMillis = values.number("election-timeout", 1, 50_000);
     if (5 * heartbeatMillis > electionMillis) {

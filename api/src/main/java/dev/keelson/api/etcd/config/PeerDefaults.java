@@ -17,8 +17,8 @@ final class PeerDefaults {
   private PeerDefaults() {}
 
   /** If one of the URLs is set, all of them must be set, as with etcd, because they depend on each other. */
-  static Map<String, String> add(Map<String, String> usual, Map<String, String> given) {
-    var all = new HashMap<>(usual);
+  static Map<String, String> add(Map<String, String> defaults, Map<String, String> given) {
+    var all = new HashMap<>(defaults);
     if (given.containsKey(CLUSTER) || URLS.stream().anyMatch(given::containsKey)) {
       URLS.forEach(all::remove);
     }

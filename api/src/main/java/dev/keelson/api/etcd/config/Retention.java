@@ -15,7 +15,7 @@ public sealed interface Retention {
   record Revisions(long count) implements Retention {}
 
   /** In periodic mode a bare number means hours, as it always has. */
-  static Retention read(Values values) throws ConfigException {
+  static Retention read(FlagValues values) throws ConfigException {
     String mode = values.choice("auto-compaction-mode", List.of("periodic", "revision"));
     String text = values.text("auto-compaction-retention");
     Optional<Long> number = text.chars().allMatch(Character::isDigit) && text.length() <= 18 && !text.isEmpty()
@@ -26,10 +26,10 @@ public sealed interface Retention {
     }
     if (mode.equals("revision")) {
       return new Revisions(number.orElseThrow(() ->
-          values.wrong("auto-compaction-retention", "expected a number of revisions")));
+          values.invalidValue("auto-compaction-retention", "expected a number of revisions")));
     }
-    Duration length = number.map(Duration::ofHours).or(() -> GoDuration.find(text)).orElseThrow(() ->
-        values.wrong("auto-compaction-retention", "expected a duration, such as 30m, or a number of hours"));
+    Duration length = number.map(Duration::ofHours).or(() -> GoDuration.tryParse(text)).orElseThrow(() ->
+        values.invalidValue("auto-compaction-retention", "expected a duration, such as 30m, or a number of hours"));
     return length.isPositive() ? new Period(length) : new All();
   }
 }

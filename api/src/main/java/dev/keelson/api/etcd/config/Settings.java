@@ -71,7 +71,7 @@ public record Settings(
       List<String> arguments, Map<String, String> environment, Function<Path, Map<String, String>> peerKeys)
       throws ConfigException {
     GivenFlags commandLine = CommandLineFlags.parse(arguments);
-    Values line = new Values(commandLine.values(), GivenFlags.Source.COMMAND_LINE);
+    FlagValues line = new FlagValues(commandLine.values(), GivenFlags.Source.COMMAND_LINE);
     if (line.bool("help")) {
       return new Request.Help(CommandLineFlags.help());
     }
@@ -86,19 +86,19 @@ public record Settings(
       notices.addFirst(
           "the configuration is read from " + file + "; other flags and environment variables are ignored");
       try {
-        return new Request.Start(of(config.values().completed(peerKeys), notices));
+        return new Request.Start(of(config.values().withPeerTlsDefaults(peerKeys), notices));
       } catch (ConfigException invalid) {
         throw config.locate(invalid);
       }
     }
     Environment.refuseConflicts(commandLine, variables);
-    new Values(variables.values(), GivenFlags.Source.ENVIRONMENT).check();
-    var values = new Values(GivenFlags.union(commandLine, variables), GivenFlags.Source.COMMAND_LINE);
-    return new Request.Start(of(values.completed(peerKeys), Environment.unrecognized(environment).stream()
+    new FlagValues(variables.values(), GivenFlags.Source.ENVIRONMENT).check();
+    var values = new FlagValues(GivenFlags.union(commandLine, variables), GivenFlags.Source.COMMAND_LINE);
+    return new Request.Start(of(values.withPeerTlsDefaults(peerKeys), Environment.unrecognized(environment).stream()
         .map(variable -> "unrecognized environment variable " + variable).toList()));
   }
 
-  private static Features features(Values values, FeatureGates gates) throws ConfigException {
+  private static Features features(FlagValues values, FeatureGates gates) throws ConfigException {
     return new Features(
         values.duration("watch-progress-notify-interval"),
         values.bool("enable-lease-checkpoint") || gates.leaseCheckpoints(),
@@ -110,11 +110,11 @@ public record Settings(
         (int) values.number("max-learners", 0, Integer.MAX_VALUE));
   }
 
-  private static Settings of(Values values, List<String> firstNotices) throws ConfigException {
+  private static Settings of(FlagValues values, List<String> firstNotices) throws ConfigException {
     List<String> notices = new ArrayList<>(firstNotices);
     values.check().forEach(flag -> notices.add("the flag --" + flag + NO_EFFECT));
     FeatureGates gates = FeatureGates.read(values);
-    gates.idle().forEach(gate -> notices.add("the feature gate " + gate + NO_EFFECT));
+    gates.ineffective().forEach(gate -> notices.add("the feature gate " + gate + NO_EFFECT));
     gates.unknown().forEach(gate -> notices.add("the feature gate " + gate + " is unknown and is ignored"));
     MemberSettings member = MemberSettings.read(values);
     return new Settings(

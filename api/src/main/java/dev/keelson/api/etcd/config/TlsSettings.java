@@ -13,8 +13,8 @@ import java.util.Set;
  * @param selfSignedYears the lifetime of a generated certificate; 0 if none is generated
  */
 public record TlsSettings(
-    String prefix, Pair own, Pair asClient, Clients clients, int selfSignedYears, Dialect dialect) {
-  public record Pair(String certificate, String key) {}
+    String prefix, CertAndKey own, CertAndKey asClient, Clients clients, int selfSignedYears, Protocols dialect) {
+  public record CertAndKey(String certificate, String key) {}
 
   /**
    * Which clients are accepted.
@@ -34,8 +34,8 @@ public record TlsSettings(
   }
 
   /** The allowed TLS versions, by Java's names, and TLS 1.2 cipher suites (empty for the defaults). */
-  public record Dialect(List<String> protocols, List<String> ciphers) {
-    public Dialect {
+  public record Protocols(List<String> protocols, List<String> ciphers) {
+    public Protocols {
       protocols = List.copyOf(protocols);
       ciphers = List.copyOf(ciphers);
     }
@@ -47,8 +47,8 @@ public record TlsSettings(
   private static final Set<String> SHORT_NAMES =
       Set.of("TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305", "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305");
 
-  static TlsSettings ofClients(Values values) throws ConfigException {
-    Pair own = pair(values, "cert-file", "key-file");
+  static TlsSettings forClients(FlagValues values) throws ConfigException {
+    CertAndKey own = pair(values, "cert-file", "key-file");
     return read(values, "", "auto-tls", own, own, new Clients(
         values.text("trusted-ca-file"),
         values.bool("client-cert-auth"),
@@ -58,13 +58,13 @@ public record TlsSettings(
   }
 
   /** Reads the settings of another program's listener, from values keyed by etcd's flag names. */
-  public static TlsSettings ofClients(Map<String, String> flags) throws ConfigException {
-    return ofClients(new Values(flags, GivenFlags.Source.COMMAND_LINE));
+  public static TlsSettings forClients(Map<String, String> flags) throws ConfigException {
+    return forClients(new FlagValues(flags, GivenFlags.Source.COMMAND_LINE));
   }
 
-  static TlsSettings ofPeers(Values values) throws ConfigException {
-    Pair own = pair(values, "peer-cert-file", "peer-key-file");
-    Pair asClient = pair(values, "peer-client-cert-file", "peer-client-key-file");
+  static TlsSettings forPeers(FlagValues values) throws ConfigException {
+    CertAndKey own = pair(values, "peer-cert-file", "peer-key-file");
+    CertAndKey asClient = pair(values, "peer-client-cert-file", "peer-client-key-file");
     return read(values, "peer-", "peer-auto-tls", own, asClient.certificate().isEmpty() ? own : asClient, new Clients(
         values.text("peer-trusted-ca-file"),
         values.bool("peer-client-cert-auth"),
@@ -79,15 +79,15 @@ public record TlsSettings(
   }
 
   private static TlsSettings read(
-      Values values, String prefix, String automatic, Pair own, Pair asClient, Clients clients)
+      FlagValues values, String prefix, String autoTlsFlag, CertAndKey own, CertAndKey asClient, Clients clients)
       throws ConfigException {
-    boolean makes = values.bool(automatic) && own.certificate().isEmpty();
+    boolean generates = values.bool(autoTlsFlag) && own.certificate().isEmpty();
     int years = (int) values.number("self-signed-cert-validity", 1, 100);
-    return new TlsSettings(prefix, own, asClient, clients, makes ? years : 0, dialect(values));
+    return new TlsSettings(prefix, own, asClient, clients, generates ? years : 0, dialect(values));
   }
 
-  static Pair pair(Values values, String certificate, String key) throws ConfigException {
-    var pair = new Pair(values.text(certificate), values.text(key));
+  static CertAndKey pair(FlagValues values, String certificate, String key) throws ConfigException {
+    var pair = new CertAndKey(values.text(certificate), values.text(key));
     if (pair.certificate().isEmpty() != pair.key().isEmpty()) {
       throw new ConfigException("KeyFile and CertFile must both be present[key: " + pair.key() + ", cert: "
           + pair.certificate() + "]: set both --" + certificate + " and --" + key);
@@ -95,15 +95,15 @@ public record TlsSettings(
     return pair;
   }
 
-  private static Dialect dialect(Values values) throws ConfigException {
+  private static Protocols dialect(FlagValues values) throws ConfigException {
     int from = VERSIONS.indexOf(values.choice("tls-min-version", VERSIONS));
     int to = values.text("tls-max-version").isEmpty()
         ? VERSIONS.size() - 1
         : VERSIONS.indexOf(values.choice("tls-max-version", VERSIONS));
     if (from > to) {
-      throw values.wrong("tls-max-version", "must not be older than --tls-min-version");
+      throw values.invalidValue("tls-max-version", "must not be older than --tls-min-version");
     }
-    return new Dialect(
+    return new Protocols(
         VERSIONS.subList(from, to + 1).stream().map(version -> version.replace("TLS", "TLSv")).toList(),
         values.list("cipher-suites").stream()
             .map(name -> SHORT_NAMES.contains(name) ? name + "_SHA256" : name).toList());

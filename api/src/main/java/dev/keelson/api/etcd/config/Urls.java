@@ -18,10 +18,10 @@ final class Urls {
   private Urls() {}
 
   /** Returns the URLs to publish, sorted as in etcd. */
-  static List<String> advertised(Values values, String name) throws ConfigException {
+  static List<String> advertised(FlagValues values, String name) throws ConfigException {
     List<String> urls = values.list(name);
     if (urls.isEmpty()) {
-      throw values.wrong(name, "expected at least one URL");
+      throw values.invalidValue(name, "expected at least one URL");
     }
     for (String url : urls) {
       parse(values, name, url);
@@ -30,8 +30,8 @@ final class Urls {
   }
 
   /** Returns the TCP addresses to bind. A host must be an IP or localhost, since a name could mean any interface. */
-  static List<TcpAddress> bindable(Values values, String name, TlsSettings tls) throws ConfigException {
-    List<TcpAddress> places = new ArrayList<>();
+  static List<TcpAddress> bindable(FlagValues values, String name, TlsSettings tls) throws ConfigException {
+    List<TcpAddress> addresses = new ArrayList<>();
     for (String url : values.list(name)) {
       URI parsed = parse(values, name, url);
       if (isSocket(parsed)) {
@@ -39,22 +39,22 @@ final class Urls {
       }
       String host = parsed.getHost();
       if (!host.equals("localhost") && !IP.matcher(host).matches()) {
-        throw values.wrong(name, "expected IP in URL for binding (" + url + ")");
+        throw values.invalidValue(name, "expected IP in URL for binding (" + url + ")");
       }
-      places.add(new TcpAddress(new InetSocketAddress(host, parsed.getPort()), isSecure(parsed, url, tls), url));
+      addresses.add(new TcpAddress(new InetSocketAddress(host, parsed.getPort()), isSecure(parsed, url, tls), url));
     }
-    return places;
+    return addresses;
   }
 
-  static List<UnixSocket> sockets(Values values, String name, TlsSettings tls) throws ConfigException {
-    List<UnixSocket> places = new ArrayList<>();
+  static List<UnixSocket> sockets(FlagValues values, String name, TlsSettings tls) throws ConfigException {
+    List<UnixSocket> addresses = new ArrayList<>();
     for (String url : values.list(name)) {
       URI parsed = parse(values, name, url);
       if (isSocket(parsed)) {
-        places.add(new UnixSocket(Path.of(file(parsed)), isSecure(parsed, url, tls)));
+        addresses.add(new UnixSocket(Path.of(file(parsed)), isSecure(parsed, url, tls)));
       }
     }
-    return places;
+    return addresses;
   }
 
   private static boolean isSecure(URI parsed, String url, TlsSettings tls) throws ConfigException {
@@ -75,33 +75,33 @@ final class Urls {
     return Stream.of(url.getAuthority(), url.getPath()).filter(Objects::nonNull).collect(Collectors.joining());
   }
 
-  static URI parse(Values values, String name, String url) throws ConfigException {
+  static URI parse(FlagValues values, String name, String url) throws ConfigException {
     URI parsed;
     try {
       parsed = new URI(url);
     } catch (URISyntaxException unreadable) {
-      throw values.wrong(name, "expected a URL such as http://127.0.0.1:2379, got " + url);
+      throw values.invalidValue(name, "expected a URL such as http://127.0.0.1:2379, got " + url);
     }
     switch (String.valueOf(parsed.getScheme())) {
       case "unix", "unixs" -> checkSocket(values, name, parsed);
       case "http", "https" -> checkAddress(values, name, parsed);
-      default -> throw values.wrong(name, "URL scheme must be http, https, unix, or unixs: " + url);
+      default -> throw values.invalidValue(name, "URL scheme must be http, https, unix, or unixs: " + url);
     }
     return parsed;
   }
 
-  private static void checkSocket(Values values, String name, URI url) throws ConfigException {
+  private static void checkSocket(FlagValues values, String name, URI url) throws ConfigException {
     if (file(url).isEmpty()) {
-      throw values.wrong(name, "expected a socket path such as unix:///run/etcd.sock, got " + url);
+      throw values.invalidValue(name, "expected a socket path such as unix:///run/etcd.sock, got " + url);
     }
   }
 
-  private static void checkAddress(Values values, String name, URI url) throws ConfigException {
+  private static void checkAddress(FlagValues values, String name, URI url) throws ConfigException {
     if (url.getHost() == null || url.getPort() < 0) {
-      throw values.wrong(name, "URL address does not have the form \"host:port\": " + url);
+      throw values.invalidValue(name, "URL address does not have the form \"host:port\": " + url);
     }
     if (!url.getPath().isEmpty()) {
-      throw values.wrong(name, "URL must not contain a path: " + url);
+      throw values.invalidValue(name, "URL must not contain a path: " + url);
     }
   }
 }

@@ -3,11 +3,11 @@ package dev.keelson.api.etcd.console;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.api.etcd.browse.Responder;
-import dev.keelson.api.etcd.page.Texts;
+import dev.keelson.api.etcd.page.TextResponses;
 import dev.keelson.console.SecurityHeaders;
-import dev.keelson.serving.http.AnswerStream;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.ResponseStream;
 import java.util.List;
 
 /** Responds with the console's security headers. */
@@ -18,17 +18,17 @@ record Responses(HttpCall call) implements Responder {
   }
 
   @Override
-  public AnswerStream begin(int status, String contentType) {
+  public ResponseStream begin(int status, String contentType) {
     return call.begin(status, contentType, SecurityHeaders.data());
   }
 
-  void document(int status, ObjectNode document, Header... more) {
+  void sendJson(int status, ObjectNode document, Header... more) {
     var headers = SecurityHeaders.data();
     headers.addAll(List.of(more));
-    call.respond(status, "application/json", Texts.bytes(document.toString()), headers);
+    call.respond(status, "application/json", TextResponses.bytes(document.toString()), headers);
   }
 
   void refuse(int status, String message) {
-    document(status, JsonNodeFactory.instance.objectNode().put("message", message));
+    sendJson(status, JsonNodeFactory.instance.objectNode().put("message", message));
   }
 }

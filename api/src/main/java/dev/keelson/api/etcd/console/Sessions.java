@@ -32,7 +32,7 @@ final class Sessions {
 
   /** @param since {@link User#since}, which changes with the password */
   private record Session(String user, long since, String pageKey, long openedNanos) {
-    boolean isOf(@Nullable User current) {
+    boolean belongsTo(@Nullable User current) {
       return current != null && current.since() == since;
     }
   }
@@ -60,7 +60,7 @@ final class Sessions {
   synchronized Optional<String> user(String id, Predicate<String> isPageKey, AuthState state) {
     return Optional.ofNullable(byId.get(id)).filter(session -> !isExpired(session))
         .filter(session -> isPageKey.test(session.pageKey()))
-        .filter(session -> session.isOf(state.users().get(session.user())))
+        .filter(session -> session.belongsTo(state.users().get(session.user())))
         .map(Session::user);
   }
 

@@ -1,12 +1,12 @@
 package dev.keelson.api.etcd.console;
 
 import dev.keelson.api.etcd.auth.Auth;
+import dev.keelson.api.etcd.browse.ConsoleUser;
 import dev.keelson.api.etcd.browse.StoreRoutes;
-import dev.keelson.api.etcd.browse.Visitor;
-import dev.keelson.api.etcd.page.Texts;
+import dev.keelson.api.etcd.page.TextResponses;
 import dev.keelson.base.worker.Threads;
 import dev.keelson.console.ConsoleFiles;
-import dev.keelson.console.RequestCheck;
+import dev.keelson.console.CsrfCheck;
 import dev.keelson.serving.http.HttpCall;
 import dev.keelson.serving.http.HttpHandler;
 import java.util.List;
@@ -20,30 +20,30 @@ public final class StoreConsole implements HttpHandler {
   private static final String SESSION = ConsoleFiles.ROOT + "session";
 
   private final ConsoleFiles files = new ConsoleFiles();
-  private final SessionPage sessionPage;
+  private final SessionHandler sessionHandler;
   private final StoreRoutes routes;
 
   public StoreConsole(Auth auth, StoreRoutes routes, LongSupplier monotonicNanos) {
-    this.sessionPage = new SessionPage(auth, new Sessions(monotonicNanos));
+    this.sessionHandler = new SessionHandler(auth, new Sessions(monotonicNanos));
     this.routes = routes;
   }
 
   @Override
   public void handle(HttpCall call) {
     if (call.path().equals(SESSION)) {
-      fromOwnPage(call, sessionPage::answer);
+      requireSameOrigin(call, sessionHandler::handle);
     } else if (call.path().startsWith(StoreRoutes.PREFIX)) {
-      fromOwnPage(call, this::route);
+      requireSameOrigin(call, this::route);
     } else if (ConsoleFiles.isConsolePath(call.path())) {
-      Threads.start("console file", () -> files.answer(call));
+      Threads.start("console file", () -> files.serve(call));
     } else {
-      Texts.notFound(call);
+      TextResponses.notFound(call);
     }
   }
 
   /** Browsers send cookies and client certificates with the requests of other pages too. */
-  private static void fromOwnPage(HttpCall call, HttpHandler handler) {
-    RequestCheck.problem(call)
+  private static void requireSameOrigin(HttpCall call, HttpHandler handler) {
+    CsrfCheck.problem(call)
         .ifPresentOrElse(problem -> new Responses(call).refuse(403, problem), () -> handler.handle(call));
   }
 
@@ -53,8 +53,8 @@ public final class StoreConsole implements HttpHandler {
       responses.refuse(405, "the routes of the store take only POST");
       return;
     }
-    sessionPage.user(call).ifPresentOrElse(
-        user -> routes.answer(call, new Visitor(user, user, call.clientCertificates()), responses),
+    sessionHandler.user(call).ifPresentOrElse(
+        user -> routes.handle(call, new ConsoleUser(user, user, call.clientCertificates()), responses),
         () -> responses.refuse(401, "log in with the name and password of an etcd user"));
   }
 }

@@ -72,8 +72,8 @@ public final class CorruptionCheck {
       case CONFIRMED -> LOG.info("initial corruption checking passed; no corruption");
       case OPEN -> LOG.warn("too few members can compare their hashes yet, so this one starts unchecked: {}",
           result.evidence());
-      case OUTVOTED -> throw new DamagedData(outvoted(result));
-      case SPLIT -> throw new IOException(split(result));
+      case OUTVOTED -> throw new DamagedData(outvotedMessage(result));
+      case SPLIT -> throw new IOException(splitMessage(result));
     }
     return result.verdict();
   }
@@ -81,9 +81,9 @@ public final class CorruptionCheck {
   /** An inconclusive check is retried early, with exponential backoff because each check reads all keys. */
   private CompletableFuture<Void> checkEvery(Duration interval, Duration retry) {
     return check().thenAcceptAsync(result -> {
-      boolean isOpen = result.verdict() == Verdict.OPEN;
-      var pause = isOpen ? Collections.min(List.of(retry, interval)) : interval;
-      checkAfter(pause, interval, isOpen ? pause.multipliedBy(2) : FIRST_RETRY);
+      boolean isInconclusive = result.verdict() == Verdict.OPEN;
+      var pause = isInconclusive ? Collections.min(List.of(retry, interval)) : interval;
+      checkAfter(pause, interval, isInconclusive ? pause.multipliedBy(2) : FIRST_RETRY);
     }, loop::post);
   }
 
@@ -112,20 +112,20 @@ public final class CorruptionCheck {
   }
 
   /** Never fails: an alarm that could not be raised makes the check inconclusive. */
-  private CompletableFuture<Poll.Result> check() {
+  private CompletableFuture<HashPoll.Result> check() {
     return hashes.compare().thenCompose(result -> actOn(result).thenApply(_ -> result))
         .exceptionally(CorruptionCheck::failed);
   }
 
-  private CompletableFuture<?> actOn(Poll.Result result) {
+  private CompletableFuture<?> actOn(HashPoll.Result result) {
     if (result.verdict() == Verdict.SPLIT) {
-      return raiseAlarm(NOBODY, split(result));
+      return raiseAlarm(NOBODY, splitMessage(result));
     }
     if (result.verdict() == Verdict.OUTVOTED) {
       if (!settings.stops()) {
-        return raiseAlarm(hashes.memberId(), outvoted(result));
+        return raiseAlarm(hashes.memberId(), outvotedMessage(result));
       }
-      faults.fault("this member's keys differ from those of the majority", new DamagedData(outvoted(result)));
+      faults.fault("this member's keys differ from those of the majority", new DamagedData(outvotedMessage(result)));
     }
     return CompletableFuture.completedFuture(null);
   }
@@ -135,17 +135,17 @@ public final class CorruptionCheck {
     return proposals.submit(new Command.RaiseAlarm(new Alarm(member, Alarm.Kind.CORRUPT)));
   }
 
-  private static String outvoted(Poll.Result result) {
+  private static String outvotedMessage(HashPoll.Result result) {
     return INCONSISTENT + ": " + result.evidence() + "; replace this member";
   }
 
-  private static String split(Poll.Result result) {
+  private static String splitMessage(HashPoll.Result result) {
     return INCONSISTENT + ", and no majority agrees: " + result.evidence()
         + "; choose the right member with 'etcdctl endpoint hashkv', and replace the others";
   }
 
-  private static Poll.Result failed(Throwable failure) {
+  private static HashPoll.Result failed(Throwable failure) {
     LOG.warn("failed to check this member's keys for corruption: {}", Causes.of(failure));
-    return new Poll.Result(Verdict.OPEN, 0, Causes.of(failure));
+    return new HashPoll.Result(Verdict.OPEN, 0, Causes.of(failure));
   }
 }

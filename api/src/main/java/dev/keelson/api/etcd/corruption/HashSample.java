@@ -2,7 +2,7 @@ package dev.keelson.api.etcd.corruption;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.keelson.store.HashAnswer;
+import dev.keelson.store.HashOutcome;
 import dev.keelson.store.View;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -16,7 +16,7 @@ import java.util.OptionalInt;
 record HashSample(long appliedIndex, long revision, long compactedTo, OptionalInt hash) {
   /** Reads all keys. */
   static HashSample of(View view, long requested) {
-    var hash = view.hash(requested) instanceof HashAnswer.Hash found
+    var hash = view.hash(requested) instanceof HashOutcome.Hash found
         ? OptionalInt.of(found.crc32c()) : OptionalInt.empty();
     return new HashSample(view.applied().index(), view.revision(), view.compactedTo(), hash);
   }

@@ -19,9 +19,9 @@ public record PeerHashes(
     long clusterId, long memberId, Store store, SlowTasks slowTasks, MemberReports peers, Time time) {
   private static final Logger LOG = LoggerFactory.getLogger(PeerHashes.class);
 
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(7);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(7);
   /** The timeout grows by this multiple of the local hashing time, since a peer may be slower or busy. */
-  private static final int OWN_TIMES_MAX = 10;
+  private static final int TIMEOUT_FACTOR = 10;
 
   /** Serves hash requests from other members, even if this member's own checks are disabled. */
   public void serve() {
@@ -33,30 +33,30 @@ public record PeerHashes(
   }
 
   /** Compares this member's keys as they are now. A full queue of slow tasks fails the result, not the call. */
-  CompletableFuture<Poll.Result> compare() {
+  CompletableFuture<HashPoll.Result> compare() {
     return CompletableFuture.completedFuture(slowTasks).thenCompose(tasks -> tasks.run(this::startPoll))
-        .thenCompose(Poll::result);
+        .thenCompose(HashPoll::result);
   }
 
-  private Poll startPoll() {
+  private HashPoll startPoll() {
     try (var view = store.view()) {
       var voters = view.members().stream().filter(member -> !member.learner()).toList();
       var others = voters.stream().filter(member -> member.id() != memberId).toList();
-      long begunNanos = time.monotonicNanos();
+      long startNanos = time.monotonicNanos();
       var own = others.isEmpty() ? HashSample.withoutHash(view) : HashSample.of(view, view.revision());
-      var timeout = ANSWER_MAX.plusNanos(OWN_TIMES_MAX * (time.monotonicNanos() - begunNanos));
-      var poll = new Poll(own, others.size() < voters.size(), others.size());
+      var timeout = RESPONSE_TIMEOUT.plusNanos(TIMEOUT_FACTOR * (time.monotonicNanos() - startNanos));
+      var poll = new HashPoll(own, others.size() < voters.size(), others.size());
       others.forEach(other ->
-          Threads.start("peer hash", () -> poll.add(other, ask(other, own.revision(), timeout))));
+          Threads.start("peer hash", () -> poll.add(other, fetchHash(other, own.revision(), timeout))));
       return poll;
     }
   }
 
-  private Optional<HashSample> ask(Member member, long revision, Duration timeout) {
+  private Optional<HashSample> fetchHash(Member member, long revision, Duration timeout) {
     try {
       return HashSample.parse(peers.post(member, path(member.id()) + revision, timeout));
-    } catch (IOException | RuntimeException silent) {
-      LOG.debug("failed to get the hash of member {}: {}", Long.toHexString(member.id()), Causes.of(silent));
+    } catch (IOException | RuntimeException unreachable) {
+      LOG.debug("failed to get the hash of member {}: {}", Long.toHexString(member.id()), Causes.of(unreachable));
       return Optional.empty();
     }
   }

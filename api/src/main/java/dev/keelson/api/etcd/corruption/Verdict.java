@@ -25,7 +25,7 @@ enum Verdict {
     int majority = voters / 2 + 1;
     var differing = others.stream().filter(other -> differ(own, other)).toList();
     long agreeing = (isVoter ? 1 : 0)
-        + others.stream().filter(other -> hashesCompare(own, other) && !differ(own, other)).count();
+        + others.stream().filter(other -> areComparable(own, other) && !differ(own, other)).count();
     if (agreeing >= majority) {
       return CONFIRMED;
     }
@@ -41,10 +41,10 @@ enum Verdict {
   private static boolean differ(HashSample own, HashSample other) {
     return (other.appliedIndex() >= own.appliedIndex() && other.revision() < own.revision())
         || (other.appliedIndex() <= own.appliedIndex() && other.revision() > own.revision())
-        || (hashesCompare(own, other) && !other.hash().equals(own.hash()));
+        || (areComparable(own, other) && !other.hash().equals(own.hash()));
   }
 
-  private static boolean hashesCompare(HashSample own, HashSample other) {
+  private static boolean areComparable(HashSample own, HashSample other) {
     return other.hash().isPresent() && other.compactedTo() == own.compactedTo();
   }
 }

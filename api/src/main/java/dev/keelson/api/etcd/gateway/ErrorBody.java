@@ -8,7 +8,7 @@ public final class ErrorBody {
   private ErrorBody() {}
 
   /** Returns the body for a call that failed before its first response. */
-  public static byte[] whole(Status status) {
+  public static byte[] unary(Status status) {
     return new GoJson().openObject()
         .name("error").text(text(status))
         .name("message").text(text(status))
@@ -17,7 +17,7 @@ public final class ErrorBody {
   }
 
   /** Returns the line that ends a failed stream. */
-  static byte[] last(Status status) {
+  static byte[] streamEnd(Status status) {
     return new GoJson().openObject().name("error").openObject()
         .name("grpc_code").number(status.getCode().value())
         .name("http_code").number(httpStatus(status))

@@ -2,7 +2,7 @@ package dev.keelson.api.etcd.gateway;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
-import dev.keelson.api.etcd.page.Texts;
+import dev.keelson.api.etcd.page.TextResponses;
 import dev.keelson.serving.grpc.CallContext;
 import dev.keelson.serving.grpc.InProcessCall;
 import dev.keelson.serving.grpc.InProcessCalls;
@@ -30,11 +30,11 @@ import java.util.function.Consumer;
 
 /** Serves the gRPC services as JSON, by {@code POST /v3/...} and over WebSocket. Thread-safe. */
 public final class Gateway implements HttpHandler {
-  private static final String NOW = "/v3/";
-  private static final String OLDER = "/v3beta/";
+  private static final String V3_PREFIX = "/v3/";
+  private static final String V3BETA_PREFIX = "/v3beta/";
 
   /** The prefix of all gateway paths, including unknown ones. */
-  public static final List<String> PREFIXES = List.of(NOW, OLDER);
+  public static final List<String> PREFIXES = List.of(V3_PREFIX, V3BETA_PREFIX);
 
   private static final String METADATA = "grpc-metadata-";
   private static final String TIMEOUT = "grpc-timeout";
@@ -42,7 +42,7 @@ public final class Gateway implements HttpHandler {
   private final InProcessCalls services;
   private final int messageBytesMax;
   private final Executor readers;
-  private final Slots slots;
+  private final CallLimiter slots;
 
   /**
    * Creates a gateway to these services.
@@ -55,7 +55,7 @@ public final class Gateway implements HttpHandler {
     this.services = services;
     this.messageBytesMax = messageBytesMax;
     this.readers = readers;
-    this.slots = new Slots(callsMax, readers);
+    this.slots = new CallLimiter(callsMax, readers);
   }
 
   @Override
@@ -65,62 +65,63 @@ public final class Gateway implements HttpHandler {
 
   /** Handles a request, passing these connection attributes to the services. */
   public void handle(HttpCall call, Attributes connection) {
-    String path = call.path().startsWith(OLDER) ? NOW + call.path().substring(OLDER.length()) : call.path();
+    String path = call.path().startsWith(V3BETA_PREFIX) ? V3_PREFIX + call.path().substring(V3BETA_PREFIX.length())
+        : call.path();
     Optional<String> method = Routes.method(path);
     if (call.wantsWebSocket()) {
       openWebSocket(call, connection, method);
     } else if (method.isEmpty()) {
-      Texts.error(call, 404, "Not Found");
+      TextResponses.error(call, 404, "Not Found");
     } else if (!call.method().equals("POST")) {
-      Texts.notAllowed(call, "");
+      TextResponses.notAllowed(call, "");
     } else {
       var replies = new HttpReplies(call);
       services.method(method.get()).ifPresentOrElse(
           found -> run(call, connection, found, call.body(), replies, InProcessCall::halfClose),
-          () -> replies.refusal(Status.UNIMPLEMENTED.withDescription("unknown method " + method.get())));
+          () -> replies.sendError(Status.UNIMPLEMENTED.withDescription("unknown method " + method.get())));
     }
   }
 
   /** As in etcd, any method can be called over WebSocket, and a stream accepts requests while the socket is open. */
   private void openWebSocket(HttpCall call, Attributes connection, Optional<String> method) {
-    WebSocket socket = call.openWebSocket(SocketToken.answer(call));
-    var replies = new SocketReplies(socket.answers());
+    WebSocket socket = call.openWebSocket(SocketToken.responseHeaders(call));
+    var replies = new SocketReplies(socket.responses());
     method.flatMap(services::method).ifPresentOrElse(
         found -> socket.next(first -> run(call, connection, found, first, replies, inner -> {
           if (found.getMethodDescriptor().getType().clientSendsOneMessage()) {
             inner.halfClose();
           } else {
-            new Conversation(socket, inner, message -> requests(message, found.getMethodDescriptor())).listen();
+            new SocketRequestReader(socket, inner, message -> requests(message, found.getMethodDescriptor())).listen();
           }
         })),
-        () -> replies.whole(Texts.bytes("Not Found")));
+        () -> replies.send(TextResponses.bytes("Not Found")));
   }
 
   /** Calls the service with the requests of {@code body}, and passes the started call to the callback. */
   private <Q, R> void run(
       HttpCall call, Attributes connection, ServerMethodDefinition<Q, R> definition, byte[] body, Replies replies,
-      Consumer<InProcessCall<Q, R>> begun) {
+      Consumer<InProcessCall<Q, R>> onStarted) {
     var method = definition.getMethodDescriptor();
-    OptionalLong limitNanos;
+    OptionalLong timeoutNanos;
     List<Message> requests;
     try {
-      limitNanos = limitNanos(call);
+      timeoutNanos = timeoutNanos(call);
       requests = requests(body, method);
     } catch (StatusException refused) {
-      replies.refusal(refused.getStatus());
+      replies.sendError(refused.getStatus());
       return;
     }
-    InProcessCall.Caller answer = method.getType() == MethodType.UNARY
-        ? new UnaryAnswer(replies, answerType(method), readers)
-        : new StreamAnswer(replies, answerType(method));
+    InProcessCall.Caller responder = method.getType() == MethodType.UNARY
+        ? new UnaryResponder(replies, responseType(method), readers)
+        : new StreamResponder(replies, responseType(method));
     var metadata = metadata(call);
     var started = new CompletableFuture<InProcessCall<Q, R>>();
-    var slot = slots.of(own -> {
-      var inner = services.start(definition, metadata, connection, answer);
-      inner.whenOver(own::leave);
-      limitNanos.ifPresent(inner::limit);
+    var slot = slots.newSlot(own -> {
+      var inner = services.start(definition, metadata, connection, responder);
+      inner.whenEnded(own::leave);
+      timeoutNanos.ifPresent(inner::setTimeout);
       requests.forEach(inner::sendObject);
-      begun.accept(inner);
+      onStarted.accept(inner);
       started.complete(inner);
     });
     replies.onDisconnect(() -> {
@@ -130,7 +131,7 @@ public final class Gateway implements HttpHandler {
     slots.enter(slot);
   }
 
-  private static OptionalLong limitNanos(HttpCall call) throws StatusException {
+  private static OptionalLong timeoutNanos(HttpCall call) throws StatusException {
     var text = call.header(TIMEOUT).orElse("");
     var nanos = Timeout.nanos(text);
     if (nanos.isEmpty() && !text.isEmpty()) {
@@ -144,8 +145,8 @@ public final class Gateway implements HttpHandler {
     List<Message> requests;
     try {
       requests = unary || method.getType() == MethodType.SERVER_STREAMING
-          ? List.of(Requests.one(body, prototype(method)))
-          : Requests.all(body, prototype(method));
+          ? List.of(RequestJson.parseFirst(body, prototype(method)))
+          : RequestJson.parseAll(body, prototype(method));
     } catch (BadJson bad) {
       // etcd starts a stream before it reads the first request, and so reports UNKNOWN.
       throw (unary ? Status.INVALID_ARGUMENT : Status.UNKNOWN).withDescription(bad.reason()).asException();
@@ -166,7 +167,7 @@ public final class Gateway implements HttpHandler {
     throw noProtobuf(method);
   }
 
-  private static Descriptor answerType(MethodDescriptor<?, ?> method) {
+  private static Descriptor responseType(MethodDescriptor<?, ?> method) {
     if (method.getSchemaDescriptor() instanceof ProtoMethodDescriptorSupplier schema) {
       return schema.getMethodDescriptor().getOutputType();
     }

@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.gateway;
 
-import dev.keelson.serving.http.AnswerStream;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.ResponseStream;
 import io.grpc.Status;
 import java.util.List;
 
@@ -12,18 +12,18 @@ record HttpReplies(HttpCall call) implements Replies {
   private static final List<Header> FROM_GRPC = List.of(new Header("Grpc-Metadata-Content-Type", "application/grpc"));
 
   @Override
-  public void whole(byte[] body) {
+  public void send(byte[] body) {
     call.respond(200, JSON, body, FROM_GRPC);
   }
 
   @Override
-  public AnswerStream begin() {
+  public ResponseStream begin() {
     return call.begin(200, JSON, FROM_GRPC);
   }
 
   @Override
-  public void refusal(Status why) {
-    call.respond(ErrorBody.httpStatus(why), JSON, ErrorBody.whole(why));
+  public void sendError(Status why) {
+    call.respond(ErrorBody.httpStatus(why), JSON, ErrorBody.unary(why));
   }
 
   @Override

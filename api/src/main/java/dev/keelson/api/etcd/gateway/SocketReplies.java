@@ -1,13 +1,13 @@
 package dev.keelson.api.etcd.gateway;
 
-import dev.keelson.serving.http.AnswerStream;
+import dev.keelson.serving.http.ResponseStream;
 import io.grpc.Status;
 import java.util.Arrays;
 
 /** Responds over WebSocket: the same bodies as over HTTP, one message per line, without a status. */
-record SocketReplies(AnswerStream answers) implements Replies {
+record SocketReplies(ResponseStream answers) implements Replies {
   @Override
-  public void whole(byte[] body) {
+  public void send(byte[] body) {
     if (body.length > 0) {
       byte[] line = Arrays.copyOf(body, body.length + 1);
       line[body.length] = '\n';
@@ -17,13 +17,13 @@ record SocketReplies(AnswerStream answers) implements Replies {
   }
 
   @Override
-  public AnswerStream begin() {
+  public ResponseStream begin() {
     return answers;
   }
 
   @Override
-  public void refusal(Status why) {
-    whole(ErrorBody.whole(why));
+  public void sendError(Status why) {
+    send(ErrorBody.unary(why));
   }
 
   @Override

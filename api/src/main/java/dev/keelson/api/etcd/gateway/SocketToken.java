@@ -21,7 +21,7 @@ final class SocketToken {
   }
 
   /** Returns the header that confirms the subprotocol, if one was offered. A browser disconnects without it. */
-  static List<Header> answer(HttpCall call) {
+  static List<Header> responseHeaders(HttpCall call) {
     return call.header(HEADER).filter(protocols -> protocols.startsWith(BEARER))
         .map(_ -> List.of(new Header(HEADER, BEARER))).orElse(List.of());
   }

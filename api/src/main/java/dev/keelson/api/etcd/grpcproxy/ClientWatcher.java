@@ -55,18 +55,18 @@ final class ClientWatcher {
   }
 
   /** A member has accepted this watcher's own watch. Returns the revision after which that watch begins. */
-  long created(WatchResponse response) {
+  long onCreated(WatchResponse response) {
     if (!created) {
       created = true;
       position = request.getStartRevision() == 0 ? response.getHeader().getRevision() : request.getStartRevision() - 1;
       id = session.register(this);
       session.send(response.toBuilder().setWatchId(id).build());
     }
-    session.opened();
+    session.onOpened();
     return position;
   }
 
-  void cancelled(WatchResponse response) {
+  void onCancelled(WatchResponse response) {
     detach();
     if (!created) {
       session.refuse(this, response);
@@ -107,10 +107,10 @@ final class ClientWatcher {
   }
 
   /** {@code requested} is true for the response to any client's progress request, and false for periodic ones. */
-  void progress(WatchResponse response, boolean requested) {
+  void onProgress(WatchResponse response, boolean requested) {
     long revision = response.getHeader().getRevision();
     if (requested) {
-      session.progressed(this, response);
+      session.onProgress(this, response);
     } else if (revision >= position && session.isReady()) {
       position = revision;
       session.send(response.toBuilder().setWatchId(id).build());

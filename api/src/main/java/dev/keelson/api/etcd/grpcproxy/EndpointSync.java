@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /** {@code --endpoints-auto-sync-interval}: replaces the endpoints by the client URLs of the voting members. */
 record EndpointSync(MemberChannels channels, Duration interval, Loop loop) {
   private static final Logger LOG = LoggerFactory.getLogger(EndpointSync.class);
-  private static final int CALL_SECONDS = 5;
+  private static final int TIMEOUT_SECONDS = 5;
 
   void start() {
     loop.post(() -> loop.after(interval, this::sync));
@@ -30,7 +30,7 @@ record EndpointSync(MemberChannels channels, Duration interval, Loop loop) {
     // Linearizable, because a member that is cut off may list members that were removed long ago.
     var request = MemberListRequest.newBuilder().setLinearizable(true).build();
     var members = Upstream.call(channels, ClusterGrpc.getMemberListMethod(), new Metadata(), request,
-        CallOptions.DEFAULT.withDeadlineAfter(CALL_SECONDS, TimeUnit.SECONDS));
+        CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS));
     loop.deliver(members, (list, failure) -> {
       if (list != null) {
         use(endpoints(list));
@@ -46,7 +46,7 @@ record EndpointSync(MemberChannels channels, Duration interval, Loop loop) {
       LOG.warn("no member has a client URL that this proxy can use, so the endpoints stay {}", channels.endpoints());
     } else if (!Set.copyOf(endpoints).equals(Set.copyOf(channels.endpoints()))) {
       LOG.info("the endpoints are now {}", endpoints);
-      channels.use(endpoints);
+      channels.setEndpoints(endpoints);
     }
   }
 

@@ -3,7 +3,7 @@ package dev.keelson.api.etcd.grpcproxy;
 import com.google.protobuf.ByteString;
 import dev.keelson.api.etcd.call.Readers;
 import dev.keelson.api.etcd.call.Unary;
-import dev.keelson.api.etcd.call.Verb;
+import dev.keelson.api.etcd.call.UnaryHandler;
 import dev.keelson.api.etcd.client.MemberChannels;
 import dev.keelson.api.etcd.client.ResponseBudget;
 import dev.keelson.api.etcd.config.ConfigException;
@@ -62,8 +62,8 @@ public final class GrpcProxy implements AutoCloseable {
   /** Responses arrive and leave in direct memory, so the server's limit for outgoing data also fits them. */
   private static final long RESPONSES_BYTES_MAX = HttpServerLimits.DEFAULT.totals().unreadBytesMax();
   private static final int WATCHERS_HEAP_SHARE = 4;
-  private static final int PAGE_THREADS = 2;
-  private static final int PAGES_WAITING_MAX = 64;
+  private static final int HTTP_THREADS = 2;
+  private static final int HTTP_QUEUE_MAX = 64;
 
   private final ProxyFlags flags;
   private final Closer parts = new Closer();
@@ -125,13 +125,13 @@ public final class GrpcProxy implements AutoCloseable {
     var calls = new GrpcMetrics(services, false);
     var metrics = new Registry(Stream.of(calls.families(), cache.families(), watches.families(),
         new ProcessMetrics().families()).<Family>flatMap(List::stream).toList());
-    var threads = parts.add(new Readers("page", PAGE_THREADS, PAGES_WAITING_MAX));
-    var pages = new ProxyPages(members, channels::endpoints, clientTls.context(), metrics, threads);
+    var threads = parts.add(new Readers("page", HTTP_THREADS, HTTP_QUEUE_MAX));
+    var handler = new ProxyHttpHandler(members, channels::endpoints, clientTls.context(), metrics, threads);
     channels.awaitConnection(CONNECT_WAIT);
     addresses.addAll(
-        parts.add(HttpServer.open(listenAddresses(), services, pages, limits(), calls, threads)).addresses());
+        parts.add(HttpServer.open(listenAddresses(), services, handler, limits(), calls, threads)).addresses());
     if (!flags.metricsAddr.isEmpty()) {
-      parts.add(HttpServer.open(List.of(metricsAddress()), List.of(), pages, limits(), CallMetrics.NONE, threads));
+      parts.add(HttpServer.open(List.of(metricsAddress()), List.of(), handler, limits(), CallMetrics.NONE, threads));
     }
     if (flags.endpointsAutoSyncInterval.isPositive()) {
       new EndpointSync(channels, flags.endpointsAutoSyncInterval, loop).start();
@@ -173,7 +173,7 @@ public final class GrpcProxy implements AutoCloseable {
   }
 
   private static <Q, A> ServerMethodDefinition<Q, A> unary(
-      MethodDescriptor<Q, A> method, Function<Metadata, Verb<Q, A>> verb) {
+      MethodDescriptor<Q, A> method, Function<Metadata, UnaryHandler<Q, A>> verb) {
     return ServerMethodDefinition.create(method,
         (call, headers) -> Unary.method(method, verb.apply(headers)).getServerCallHandler().startCall(call, headers));
   }
@@ -213,10 +213,11 @@ public final class GrpcProxy implements AutoCloseable {
   }
 
   private HttpServerLimits limits() {
-    var usual = HttpServerLimits.DEFAULT;
-    return new HttpServerLimits(usual.loops(), flags.maxSendBytes, usual.bodyBytesMax(), flags.maxConcurrentStreams,
-        usual.streamOutboxBytesMax(), flags.grpcKeepaliveMinTime, flags.grpcKeepaliveInterval,
-        flags.grpcKeepaliveTimeout, usual.requestArrivalMax(), usual.totals());
+    var defaults = HttpServerLimits.DEFAULT;
+    return new HttpServerLimits(defaults.loops(), flags.maxSendBytes, defaults.bodyBytesMax(),
+        flags.maxConcurrentStreams,
+        defaults.streamOutboxBytesMax(), flags.grpcKeepaliveMinTime, flags.grpcKeepaliveInterval,
+        flags.grpcKeepaliveTimeout, defaults.requestArrivalMax(), defaults.totals());
   }
 
   @Override

@@ -66,7 +66,7 @@ final class MemberWatch {
   void remove(ClientWatcher watcher) {
     watchers.remove(watcher);
     if (watchers.isEmpty()) {
-      watches.closed(selection, this);
+      watches.onClosed(selection, this);
       call.cancel("no watcher is left", null);
     } else {
       watches.countWatchers(-1);
@@ -80,17 +80,17 @@ final class MemberWatch {
     }
     long revision = response.getHeader().getRevision();
     if (response.getCanceled()) {
-      watches.closed(selection, this);
-      receivers.forEach(watcher -> watcher.cancelled(response));
+      watches.onClosed(selection, this);
+      receivers.forEach(watcher -> watcher.onCancelled(response));
     } else if (response.getCreated()) {
-      position = receivers.getFirst().created(response);
+      position = receivers.getFirst().onCreated(response);
     } else if (response.getEventsCount() > 0) {
       position = response.getEventsList().getLast().getKv().getModRevision();
       receivers.forEach(watcher -> watcher.deliver(response));
       watches.countEvents((long) response.getEventsCount() * Math.max(0, watchers.size() - 1));
     } else {
       position = Math.max(position, revision);
-      receivers.forEach(watcher -> watcher.progress(response, response.getWatchId() == ALL_WATCHERS));
+      receivers.forEach(watcher -> watcher.onProgress(response, response.getWatchId() == ALL_WATCHERS));
     }
     call.request(1);
     if (position == revision && !watchers.isEmpty() && !response.getCanceled()) {

@@ -188,7 +188,7 @@ final class ProxyFlags {
   }
 
   TlsSettings listenerTls() throws ConfigException {
-    return TlsSettings.ofClients(Map.of("cert-file", certFile, "key-file", keyFile, "trusted-ca-file", trustedCaFile,
+    return TlsSettings.forClients(Map.of("cert-file", certFile, "key-file", keyFile, "trusted-ca-file", trustedCaFile,
         "client-crl-file", clientCrlFile, "auto-tls", Boolean.toString(autoTls),
         "self-signed-cert-validity", Integer.toString(selfSignedCertValidity), "cipher-suites", listenCipherSuites,
         "tls-min-version", tlsMinVersion, "tls-max-version", tlsMaxVersion));

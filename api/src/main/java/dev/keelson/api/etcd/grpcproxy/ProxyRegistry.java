@@ -44,7 +44,7 @@ record ProxyRegistry(Channel members, String prefix, String address, int ttlSeco
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int RENEWALS_PER_TTL = 3;
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
-  private static final int CALL_SECONDS = 5;
+  private static final int TIMEOUT_SECONDS = 5;
 
   CompletableFuture<MemberListResponse> list(Metadata headers) {
     if (prefix.isEmpty()) {
@@ -95,12 +95,12 @@ record ProxyRegistry(Channel members, String prefix, String address, int ttlSeco
   }
 
   private long register() {
-    long lease = LeaseGrpc.newBlockingStub(members).withDeadlineAfter(CALL_SECONDS, TimeUnit.SECONDS)
+    long lease = LeaseGrpc.newBlockingStub(members).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build()).getID();
     String value = JSON.createObjectNode().put("Op", 0).put("Addr", address)
         .put("Metadata", JSON.createObjectNode().put("name", hostName()).toString()).toString();
     var put = PutRequest.newBuilder().setKey(bytes(prefix + "/" + address)).setValue(bytes(value)).setLease(lease);
-    var _ = KVGrpc.newBlockingStub(members).withDeadlineAfter(CALL_SECONDS, TimeUnit.SECONDS).put(put.build());
+    var _ = KVGrpc.newBlockingStub(members).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS).put(put.build());
     LOG.atInfo().addKeyValue("addr", address).addKeyValue("lease-ttl", ttlSeconds).log("registered session with lease");
     return lease;
   }
@@ -108,7 +108,7 @@ record ProxyRegistry(Channel members, String prefix, String address, int ttlSeco
   /** Returns false if the lease has expired. */
   private boolean renew(long lease) throws StatusException, InterruptedException {
     var call = ClientCalls.blockingBidiStreamingCall(members, LeaseGrpc.getLeaseKeepAliveMethod(),
-        CallOptions.DEFAULT.withDeadlineAfter(CALL_SECONDS, TimeUnit.SECONDS));
+        CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS));
     try {
       LeaseKeepAliveResponse renewed =
           call.write(LeaseKeepAliveRequest.newBuilder().setID(lease).build()) ? call.read() : null;

@@ -58,7 +58,7 @@ final class SharedWatches {
     return shared.computeIfAbsent(selection, _ -> candidate);
   }
 
-  void closed(Selection selection, MemberWatch watch) {
+  void onClosed(Selection selection, MemberWatch watch) {
     shared.remove(selection, watch);
   }
 

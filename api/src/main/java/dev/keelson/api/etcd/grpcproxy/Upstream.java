@@ -25,9 +25,9 @@ final class Upstream {
   private Upstream() {}
 
   /** Returns a copy of the headers that members interpret. */
-  static Metadata headers(Metadata ofClient) {
+  static Metadata headers(Metadata clientHeaders) {
     var headers = new Metadata();
-    headers.merge(ofClient, Set.copyOf(FORWARDED));
+    headers.merge(clientHeaders, Set.copyOf(FORWARDED));
     return headers;
   }
 

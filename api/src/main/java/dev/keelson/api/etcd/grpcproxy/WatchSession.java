@@ -35,12 +35,12 @@ final class WatchSession extends ServerCall.Listener<WatchRequest> {
   /** New watchers, and those that left their watch because the client was not ready. */
   private final SequencedSet<ClientWatcher> waiting = new LinkedHashSet<>();
   /** The watchers whose watch has not answered the last progress request, and the oldest answer so far. */
-  private final Set<ClientWatcher> unanswered = new HashSet<>();
+  private final Set<ClientWatcher> awaitingProgress = new HashSet<>();
   private @Nullable WatchResponse oldestProgress;
   private @Nullable ClientWatcher opening;
   private ResponseHeader lastHeader = ResponseHeader.getDefaultInstance();
   private long nextId;
-  private boolean answered;
+  private boolean requestDone;
   private boolean ended;
 
   WatchSession(ServerCall<WatchRequest, WatchResponse> call, Metadata headers, SharedWatches watches, Loop loop,
@@ -54,7 +54,7 @@ final class WatchSession extends ServerCall.Listener<WatchRequest> {
 
   @Override
   public void onMessage(WatchRequest request) {
-    loop.post(() -> take(request));
+    loop.post(() -> handle(request));
   }
 
   @Override
@@ -67,11 +67,11 @@ final class WatchSession extends ServerCall.Listener<WatchRequest> {
     loop.post(() -> end(Status.CANCELLED));
   }
 
-  private void take(WatchRequest request) {
+  private void handle(WatchRequest request) {
     if (ended) {
       return;
     }
-    answered = !request.hasCreateRequest();
+    requestDone = !request.hasCreateRequest();
     switch (request.getRequestUnionCase()) {
       case CREATE_REQUEST -> create(request.getCreateRequest());
       case CANCEL_REQUEST -> {
@@ -86,11 +86,11 @@ final class WatchSession extends ServerCall.Listener<WatchRequest> {
 
   private void create(WatchCreateRequest request) {
     var refusal = request.getWatchId() != 0 && watchers.containsKey(request.getWatchId())
-        ? Optional.of("mvcc: duplicate watch ID provided on the WatchStream") : budget.take(request);
+        ? Optional.of("mvcc: duplicate watch ID provided on the WatchStream") : budget.reserve(request);
     if (refusal.isPresent()) {
       send(WatchResponse.newBuilder().setHeader(lastHeader).setWatchId(INVALID_ID).setCreated(true).setCanceled(true)
           .setCancelReason(refusal.get()).build());
-      answered = true;
+      requestDone = true;
     } else {
       waiting.add(new ClientWatcher(this, request));
     }
@@ -100,8 +100,8 @@ final class WatchSession extends ServerCall.Listener<WatchRequest> {
     if (ended || !call.isReady()) {
       return;
     }
-    if (answered) {
-      answered = false;
+    if (requestDone) {
+      requestDone = false;
       call.request(1);
     }
     if (opening == null && !waiting.isEmpty()) {
@@ -119,13 +119,13 @@ final class WatchSession extends ServerCall.Listener<WatchRequest> {
       } while (watchers.containsKey(id));
     }
     watchers.put(id, watcher);
-    unanswered.clear(); // the answer would not cover this watcher
-    answered = true;
+    awaitingProgress.clear(); // the answer would not cover this watcher
+    requestDone = true;
     return id;
   }
 
   /** The member has answered the watcher that was opening a watch. */
-  void opened() {
+  void onOpened() {
     opening = null;
     advance();
   }
@@ -134,13 +134,13 @@ final class WatchSession extends ServerCall.Listener<WatchRequest> {
   void refuse(ClientWatcher watcher, WatchResponse response) {
     budget.release(watcher.request());
     send(response);
-    answered = true;
-    opened();
+    requestDone = true;
+    onOpened();
   }
 
   /** The watcher has left its watch, and opens a new one when the client is ready. */
   void suspend(ClientWatcher watcher) {
-    unanswered.clear();
+    awaitingProgress.clear();
     waiting.add(watcher);
     advance();
   }
@@ -152,32 +152,33 @@ final class WatchSession extends ServerCall.Listener<WatchRequest> {
       budget.release(watcher.request());
       watcher.detach();
       waiting.remove(watcher);
-      unanswered.clear();
+      awaitingProgress.clear();
       send(last);
       if (watcher.equals(opening)) {
-        opened();
+        onOpened();
       }
     }
   }
 
   private void requestProgress() {
-    unanswered.clear();
+    awaitingProgress.clear();
     oldestProgress = null;
     if (waiting.isEmpty() && opening == null) {
-      unanswered.addAll(watchers.values());
+      awaitingProgress.addAll(watchers.values());
       watchers.values().stream().flatMap(watcher -> watcher.source().stream()).distinct()
           .forEach(MemberWatch::requestProgress);
     }
   }
 
   /** As in etcd, a progress request stays unanswered unless one revision is valid for all watchers of the stream. */
-  void progressed(ClientWatcher watcher, WatchResponse response) {
-    if (!unanswered.remove(watcher)) {
+  void onProgress(ClientWatcher watcher, WatchResponse response) {
+    if (!awaitingProgress.remove(watcher)) {
       return;
     }
     var oldest = oldestProgress != null && revision(oldestProgress) < revision(response) ? oldestProgress : response;
     oldestProgress = oldest;
-    if (unanswered.isEmpty() && watchers.values().stream().allMatch(each -> each.position() <= revision(oldest))) {
+    if (awaitingProgress.isEmpty() && watchers.values().stream()
+        .allMatch(each -> each.position() <= revision(oldest))) {
       send(oldest);
     }
   }

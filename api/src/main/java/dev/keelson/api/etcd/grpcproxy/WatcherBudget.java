@@ -28,7 +28,7 @@ final class WatcherBudget {
     private long held;
 
     /** Counts a watcher, or returns why it does not fit. */
-    Optional<String> take(WatchCreateRequest request) {
+    Optional<String> reserve(WatchCreateRequest request) {
       long bytes = bytes(request);
       if (held + bytes > bytesMax / 2) {
         return refusal("on this stream", bytesMax / 2);

@@ -21,26 +21,26 @@ public final class HealthService extends HealthGrpc.HealthImplBase {
   private final Set<StreamObserver<HealthCheckResponse>> watchers = ConcurrentHashMap.newKeySet();
 
   @Override
-  public void check(HealthCheckRequest request, StreamObserver<HealthCheckResponse> answer) {
+  public void check(HealthCheckRequest request, StreamObserver<HealthCheckResponse> observer) {
     if (!request.getService().isEmpty()) {
-      answer.onError(Status.NOT_FOUND.withDescription("unknown service").asRuntimeException());
+      observer.onError(Status.NOT_FOUND.withDescription("unknown service").asRuntimeException());
       return;
     }
-    answer.onNext(response(status.get()));
-    answer.onCompleted();
+    observer.onNext(response(status.get()));
+    observer.onCompleted();
   }
 
   @Override
-  public void watch(HealthCheckRequest request, StreamObserver<HealthCheckResponse> answer) {
+  public void watch(HealthCheckRequest request, StreamObserver<HealthCheckResponse> observer) {
     if (!request.getService().isEmpty()) {
-      answer.onNext(response(ServingStatus.SERVICE_UNKNOWN));
+      observer.onNext(response(ServingStatus.SERVICE_UNKNOWN));
       return;
     }
-    if (answer instanceof ServerCallStreamObserver<HealthCheckResponse> call) {
-      call.setOnCancelHandler(() -> watchers.remove(answer));
+    if (observer instanceof ServerCallStreamObserver<HealthCheckResponse> call) {
+      call.setOnCancelHandler(() -> watchers.remove(observer));
     }
-    watchers.add(answer);
-    answer.onNext(response(status.get()));
+    watchers.add(observer);
+    observer.onNext(response(status.get()));
   }
 
   /** Reports NOT_SERVING to current watchers and all later checks. */

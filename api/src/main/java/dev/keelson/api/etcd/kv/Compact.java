@@ -3,7 +3,7 @@ package dev.keelson.api.etcd.kv;
 import dev.keelson.api.etcd.answer.Headers;
 import dev.keelson.api.etcd.call.Proposals;
 import dev.keelson.api.etcd.call.SlowTasks;
-import dev.keelson.api.etcd.call.Verb;
+import dev.keelson.api.etcd.call.UnaryHandler;
 import dev.keelson.api.proto.etcd.CompactionRequest;
 import dev.keelson.api.proto.etcd.CompactionResponse;
 import dev.keelson.store.Store;
@@ -11,7 +11,7 @@ import dev.keelson.store.command.Command;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code KV.Compact}. */
-final class Compact implements Verb<CompactionRequest, CompactionResponse> {
+final class Compact implements UnaryHandler<CompactionRequest, CompactionResponse> {
   private final Store store;
   private final SlowTasks slowTasks;
   private final Proposals proposals;
@@ -25,7 +25,7 @@ final class Compact implements Verb<CompactionRequest, CompactionResponse> {
   }
 
   @Override
-  public CompletableFuture<CompactionResponse> answer(CompactionRequest request) {
+  public CompletableFuture<CompactionResponse> handle(CompactionRequest request) {
     CompletableFuture<CompactionResponse> compacted = proposals.submit(new Command.Compact(request.getRevision()))
         .thenApply(reply -> CompactionResponse.newBuilder().setHeader(headers.at(reply.revision())).build());
     return request.getPhysical() ? afterPhysicalRemoval(compacted) : compacted;

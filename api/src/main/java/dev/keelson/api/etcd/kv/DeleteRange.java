@@ -4,7 +4,7 @@ import dev.keelson.api.etcd.answer.EtcdError;
 import dev.keelson.api.etcd.answer.Headers;
 import dev.keelson.api.etcd.call.Proposals;
 import dev.keelson.api.etcd.call.Unary;
-import dev.keelson.api.etcd.call.Verb;
+import dev.keelson.api.etcd.call.UnaryHandler;
 import dev.keelson.api.proto.etcd.DeleteRangeRequest;
 import dev.keelson.api.proto.etcd.DeleteRangeResponse;
 import dev.keelson.store.command.Command;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code KV.DeleteRange}. It is allowed when the quota is used up, because it can free space. */
-final class DeleteRange implements Verb<DeleteRangeRequest, DeleteRangeResponse> {
+final class DeleteRange implements UnaryHandler<DeleteRangeRequest, DeleteRangeResponse> {
   private final DeletionCheck check;
   private final Proposals proposals;
   private final Headers headers;
@@ -25,13 +25,13 @@ final class DeleteRange implements Verb<DeleteRangeRequest, DeleteRangeResponse>
   }
 
   @Override
-  public CompletableFuture<DeleteRangeResponse> answer(DeleteRangeRequest request) {
-    Optional<EtcdError> against = Checks.of(request);
-    if (against.isPresent()) {
-      return Unary.refused(against.get());
+  public CompletableFuture<DeleteRangeResponse> handle(DeleteRangeRequest request) {
+    Optional<EtcdError> error = RequestValidation.validate(request);
+    if (error.isPresent()) {
+      return Unary.refused(error.get());
     }
     Command.DeleteRange delete = Commands.delete(request);
-    return check.of(delete).thenCompose(_ -> proposals.submit(delete, request.getSerializedSize()))
-        .thenApply(reply -> Answers.delete(headers.at(reply.revision()), (Reply.DeleteRange) reply));
+    return check.verify(delete).thenCompose(_ -> proposals.submit(delete, request.getSerializedSize()))
+        .thenApply(reply -> KvResponses.delete(headers.at(reply.revision()), (Reply.DeleteRange) reply));
   }
 }

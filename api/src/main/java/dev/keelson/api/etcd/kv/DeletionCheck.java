@@ -22,18 +22,18 @@ public final class DeletionCheck {
   }
 
   /** Fails if the deletion does not fit on the disk. */
-  public CompletableFuture<Void> of(Command.DeleteRange delete) {
-    return delete.range().isSingle() ? FITS : of(List.of(delete.range()));
+  public CompletableFuture<Void> verify(Command.DeleteRange delete) {
+    return delete.range().isSingle() ? FITS : verify(List.of(delete.range()));
   }
 
   /** Checks the deletions of both branches together. */
-  CompletableFuture<Void> of(Command.Txn txn) {
+  CompletableFuture<Void> verify(Command.Txn txn) {
     var ranges = new ArrayList<KeyRange>(0);
     addDeleted(txn, ranges);
-    return ranges.isEmpty() ? FITS : of(ranges);
+    return ranges.isEmpty() ? FITS : verify(ranges);
   }
 
-  private CompletableFuture<Void> of(List<KeyRange> ranges) {
+  private CompletableFuture<Void> verify(List<KeyRange> ranges) {
     return space.allowsDeletionOfAll() ? FITS : backend.reads()
         .serializable(() -> ranges.stream().mapToLong(backend.store()::sizeBytes).sum())
         .thenAccept(bytes -> {

@@ -4,7 +4,7 @@ import dev.keelson.api.etcd.answer.Headers;
 import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.call.Proposals;
 import dev.keelson.api.etcd.call.Unary;
-import dev.keelson.api.etcd.call.Verb;
+import dev.keelson.api.etcd.call.UnaryHandler;
 import dev.keelson.api.etcd.quota.SpaceGuard;
 import dev.keelson.api.proto.etcd.KVGrpc;
 import dev.keelson.api.proto.etcd.RangeRequest;
@@ -31,11 +31,11 @@ public final class KvService {
         .build();
   }
 
-  private static Verb<RangeRequest, WireMessage> ranges(Backend backend) {
+  private static UnaryHandler<RangeRequest, WireMessage> ranges(Backend backend) {
     var range = new Range(backend.store(), backend.reads(), backend.headers());
     return request -> {
-      backend.work().ranged();
-      return backend.work().requests().timed("Range", () -> range.answer(request));
+      backend.work().countRange();
+      return backend.work().requests().timed("Range", () -> range.handle(request));
     };
   }
 }

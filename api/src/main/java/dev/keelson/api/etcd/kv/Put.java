@@ -4,7 +4,7 @@ import dev.keelson.api.etcd.answer.EtcdError;
 import dev.keelson.api.etcd.answer.Headers;
 import dev.keelson.api.etcd.call.Proposals;
 import dev.keelson.api.etcd.call.Unary;
-import dev.keelson.api.etcd.call.Verb;
+import dev.keelson.api.etcd.call.UnaryHandler;
 import dev.keelson.api.etcd.quota.Cost;
 import dev.keelson.api.etcd.quota.SpaceGuard;
 import dev.keelson.api.proto.etcd.PutRequest;
@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code KV.Put}. */
-final class Put implements Verb<PutRequest, PutResponse> {
+final class Put implements UnaryHandler<PutRequest, PutResponse> {
   private final SpaceGuard space;
   private final Proposals proposals;
   private final Headers headers;
@@ -26,15 +26,15 @@ final class Put implements Verb<PutRequest, PutResponse> {
   }
 
   @Override
-  public CompletableFuture<PutResponse> answer(PutRequest request) {
+  public CompletableFuture<PutResponse> handle(PutRequest request) {
     if (!space.allows(Cost.of(request))) {
       return space.refuse();
     }
-    Optional<EtcdError> against = Checks.of(request);
-    if (against.isPresent()) {
-      return Unary.refused(against.get());
+    Optional<EtcdError> error = RequestValidation.validate(request);
+    if (error.isPresent()) {
+      return Unary.refused(error.get());
     }
     return proposals.submit(Commands.put(request), request.getSerializedSize())
-        .thenApply(reply -> Answers.put(headers.at(reply.revision()), (Reply.Put) reply));
+        .thenApply(reply -> KvResponses.put(headers.at(reply.revision()), (Reply.Put) reply));
   }
 }

@@ -6,10 +6,10 @@ import dev.keelson.api.etcd.answer.Headers;
 import dev.keelson.api.etcd.call.Limits;
 import dev.keelson.api.etcd.call.Reads;
 import dev.keelson.api.etcd.call.Unary;
-import dev.keelson.api.etcd.call.Verb;
+import dev.keelson.api.etcd.call.UnaryHandler;
 import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.serving.grpc.message.WireMessage;
-import dev.keelson.store.RangeAnswer;
+import dev.keelson.store.RangeOutcome;
 import dev.keelson.store.Store;
 import dev.keelson.store.View;
 import dev.keelson.store.command.RangeQuery;
@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code KV.Range}, which never writes to the log. */
-final class Range implements Verb<RangeRequest, WireMessage> {
+final class Range implements UnaryHandler<RangeRequest, WireMessage> {
   private final Store store;
   private final Reads reads;
   private final Headers headers;
@@ -29,10 +29,10 @@ final class Range implements Verb<RangeRequest, WireMessage> {
   }
 
   @Override
-  public CompletableFuture<WireMessage> answer(RangeRequest request) {
-    Optional<EtcdError> against = Checks.of(request);
-    if (against.isPresent()) {
-      return Unary.refused(against.get());
+  public CompletableFuture<WireMessage> handle(RangeRequest request) {
+    Optional<EtcdError> error = RequestValidation.validate(request);
+    if (error.isPresent()) {
+      return Unary.refused(error.get());
     }
     RangeQuery query = Commands.query(request);
     return reads.read(request.getSerializable(), () -> read(query));
@@ -41,9 +41,9 @@ final class Range implements Verb<RangeRequest, WireMessage> {
   private WireMessage read(RangeQuery query) {
     try (View view = store.view()) {
       return switch (view.range(query, Limits.RANGE_HELD_BYTES_MAX)) {
-        case RangeAnswer.Held(var result) -> HeldRange.of(header(result.revision()), result);
-        case RangeAnswer.Streamed(var cursor) -> new StreamedRange(header(cursor.summary().revision()), cursor);
-        case RangeAnswer.Refused(var refusal) -> throw Errors.of(refusal).exception();
+        case RangeOutcome.Held(var result) -> BufferedRange.of(header(result.revision()), result);
+        case RangeOutcome.Streamed(var cursor) -> new StreamedRange(header(cursor.summary().revision()), cursor);
+        case RangeOutcome.Refused(var refusal) -> throw Errors.of(refusal).exception();
       };
     }
   }

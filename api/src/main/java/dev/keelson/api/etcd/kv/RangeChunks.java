@@ -4,7 +4,7 @@ import dev.keelson.api.etcd.answer.Errors;
 import dev.keelson.api.etcd.answer.Headers;
 import dev.keelson.api.etcd.call.Limits;
 import dev.keelson.api.proto.etcd.RangeResponse;
-import dev.keelson.store.RangeAnswer;
+import dev.keelson.store.RangeOutcome;
 import dev.keelson.store.Store;
 import dev.keelson.store.View;
 import dev.keelson.store.command.RangeQuery;
@@ -47,8 +47,8 @@ final class RangeChunks {
         return chunk.setHeader(headers.at(startRevision)).setCount(countRest(view)).build();
       }
       long limit = query.limit() > 0 ? Math.min(keysMax, query.limit() - sent) : keysMax;
-      RangeResult page = held(view.page(ofRest(limit, false), Limits.RANGE_HELD_BYTES_MAX));
-      page.kvs().forEach(kv -> chunk.addKvs(Answers.keyValue(kv)));
+      RangeResult page = resultOf(view.page(remainingQuery(limit, false), Limits.RANGE_HELD_BYTES_MAX));
+      page.kvs().forEach(kv -> chunk.addKvs(KvResponses.keyValue(kv)));
       sent += page.kvs().size();
       if (!page.more()) {
         return chunk.setHeader(headers.at(startRevision)).setCount(sent).build();
@@ -63,19 +63,19 @@ final class RangeChunks {
   }
 
   private long countRest(View view) {
-    return held(view.range(ofRest(0, true), 0)).count();
+    return resultOf(view.range(remainingQuery(0, true), 0)).count();
   }
 
-  private RangeQuery ofRest(long limit, boolean countOnly) {
+  private RangeQuery remainingQuery(long limit, boolean countOnly) {
     return new RangeQuery(rest, limit, query.revision() > 0 ? query.revision() : startRevision, RangeQuery.Order.NONE,
         RangeQuery.Target.KEY, query.keysOnly(), countOnly, 0, 0, 0, 0);
   }
 
-  private static RangeResult held(RangeAnswer answer) {
+  private static RangeResult resultOf(RangeOutcome answer) {
     return switch (answer) {
-      case RangeAnswer.Held(var result) -> result;
-      case RangeAnswer.Refused(var refusal) -> throw Errors.of(refusal).exception();
-      case RangeAnswer.Streamed _ -> throw new IllegalStateException("pages and counts are never streamed");
+      case RangeOutcome.Held(var result) -> result;
+      case RangeOutcome.Refused(var refusal) -> throw Errors.of(refusal).exception();
+      case RangeOutcome.Streamed _ -> throw new IllegalStateException("pages and counts are never streamed");
     };
   }
 }

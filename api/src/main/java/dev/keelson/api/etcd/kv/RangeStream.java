@@ -57,7 +57,7 @@ final class RangeStream extends ServerCall.Listener<RangeRequest> {
       close(Status.INTERNAL.withDescription("Half-closed without a request"));
     } else if (requests == 1) {
       refusal(range).ifPresentOrElse(this::close, () -> {
-        backend.work().ranged();
+        backend.work().countRange();
         var chunks = new RangeChunks(backend.store(), backend.headers(), Commands.query(range));
         read(chunks, () -> backend.reads().read(range.getSerializable(), () -> {
           RangeResponse first = chunks.next();
@@ -77,7 +77,7 @@ final class RangeStream extends ServerCall.Listener<RangeRequest> {
   }
 
   private static Optional<Status> refusal(RangeRequest range) {
-    Optional<EtcdError> invalid = Checks.of(range);
+    Optional<EtcdError> invalid = RequestValidation.validate(range);
     if (invalid.isPresent()) {
       return invalid.map(EtcdError::status);
     }

@@ -11,8 +11,8 @@ final class StreamedRange implements WireMessage.Chunked {
   private final byte[] header;
   private final RangeCursor cursor;
   private byte[] scratch = new byte[0];
-  private boolean begun;
-  private boolean ended;
+  private boolean headerWritten;
+  private boolean tailWritten;
 
   StreamedRange(byte[] header, RangeCursor cursor) {
     this.header = header;
@@ -27,13 +27,13 @@ final class StreamedRange implements WireMessage.Chunked {
 
   @Override
   public void writeNext(ByteBuf out) {
-    int end = out.writerIndex() + Limits.RANGE_PIECE_BYTES;
-    if (!begun) {
-      begun = true;
+    int end = out.writerIndex() + Limits.RANGE_CHUNK_BYTES;
+    if (!headerWritten) {
+      headerWritten = true;
       reserve(RangeWire.headerSize(header));
       out.writeBytes(scratch, 0, RangeWire.putHeader(scratch, 0, header));
     }
-    while (!ended && out.writerIndex() < end) {
+    while (!tailWritten && out.writerIndex() < end) {
       cursor.next().ifPresentOrElse(row -> writeRow(out, row), () -> writeTail(out));
     }
   }
@@ -44,7 +44,7 @@ final class StreamedRange implements WireMessage.Chunked {
   }
 
   private void writeTail(ByteBuf out) {
-    ended = true;
+    tailWritten = true;
     var summary = cursor.summary();
     reserve(RangeWire.tailSize(summary.more(), summary.count()));
     out.writeBytes(scratch, 0, RangeWire.putTail(scratch, 0, summary.more(), summary.count()));

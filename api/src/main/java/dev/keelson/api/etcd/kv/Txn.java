@@ -4,7 +4,7 @@ import dev.keelson.api.etcd.answer.Errors;
 import dev.keelson.api.etcd.answer.EtcdError;
 import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.call.Unary;
-import dev.keelson.api.etcd.call.Verb;
+import dev.keelson.api.etcd.call.UnaryHandler;
 import dev.keelson.api.etcd.quota.Cost;
 import dev.keelson.api.etcd.quota.SpaceGuard;
 import dev.keelson.api.proto.etcd.RequestOp;
@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** {@code KV.Txn}. A transaction goes through the log unless both branches only read. */
-final class Txn implements Verb<TxnRequest, TxnResponse> {
+final class Txn implements UnaryHandler<TxnRequest, TxnResponse> {
   private final int opsMax;
   private final Backend backend;
   private final SpaceGuard space;
@@ -33,16 +33,17 @@ final class Txn implements Verb<TxnRequest, TxnResponse> {
   }
 
   @Override
-  public CompletableFuture<TxnResponse> answer(TxnRequest request) {
+  public CompletableFuture<TxnResponse> handle(TxnRequest request) {
     if (!space.allows(Cost.of(request))) {
       return space.refuse();
     }
-    Optional<EtcdError> against = Checks.of(request, opsMax);
-    if (against.isPresent()) {
-      return Unary.refused(against.get());
+    Optional<EtcdError> error = RequestValidation.validate(request, opsMax);
+    if (error.isPresent()) {
+      return Unary.refused(error.get());
     }
     Command.Txn txn = Commands.txn(request);
-    return run(request, txn).thenApply(reply -> Answers.txn(backend.headers().at(reply.revision()), (Reply.Txn) reply));
+    return run(request, txn)
+        .thenApply(reply -> KvResponses.txn(backend.headers().at(reply.revision()), (Reply.Txn) reply));
   }
 
   private CompletableFuture<Reply> run(TxnRequest request, Command.Txn txn) {
@@ -50,7 +51,7 @@ final class Txn implements Verb<TxnRequest, TxnResponse> {
       boolean serializable = all(request, operation -> operation.getRequestRange().getSerializable());
       return backend.work().requests().timed("ReadonlyTxn", () -> backend.reads().read(serializable, () -> read(txn)));
     }
-    return deletionCheck.of(txn).thenCompose(_ -> backend.proposals().submit(txn, request.getSerializedSize()));
+    return deletionCheck.verify(txn).thenCompose(_ -> backend.proposals().submit(txn, request.getSerializedSize()));
   }
 
   private Reply read(Command.Txn txn) {
@@ -59,7 +60,7 @@ final class Txn implements Verb<TxnRequest, TxnResponse> {
       if (reply instanceof Reply.Refused refused) {
         throw Errors.of(refused.refusal()).exception();
       }
-      backend.work().read(reply);
+      backend.work().countReply(reply);
       return reply;
     }
   }

@@ -51,7 +51,7 @@ final class Expiry {
   }
 
   /** Records the term in which this member was elected. */
-  void begin(long elected) {
+  void onElected(long elected) {
     term = elected;
   }
 
@@ -80,7 +80,7 @@ final class Expiry {
     if (!lessor.primary()) {
       return NEVER;
     }
-    long endNanos = lessor.nextEndNanos().orElse(NEVER);
+    long endNanos = lessor.nextExpiryNanos().orElse(NEVER);
     return checkpoints ? Math.min(endNanos, lessor.nextCheckpointNanos().orElse(NEVER)) : endNanos;
   }
 
@@ -93,13 +93,13 @@ final class Expiry {
     }
     checkedNanos = nowNanos;
     checking = true;
-    loop.deliver(replicated.confirm(), (_, failure) -> confirmed(failure == null));
+    loop.deliver(replicated.confirmLeadership(), (_, failure) -> onConfirmation(failure == null));
   }
 
-  private void confirmed(boolean leads) {
+  private void onConfirmation(boolean leads) {
     checking = false;
     if (leads && lessor.primary()) {
-      expired.addAll(lessor.expired(time.monotonicNanos(), Limits.EXPIRIES_PER_CHECK_MAX));
+      expired.addAll(lessor.takeExpired(time.monotonicNanos(), Limits.EXPIRIES_PER_CHECK_MAX));
       revoke();
       checkpoint();
     }

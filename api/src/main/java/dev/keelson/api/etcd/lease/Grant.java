@@ -4,7 +4,7 @@ import dev.keelson.api.etcd.answer.EtcdError;
 import dev.keelson.api.etcd.answer.Headers;
 import dev.keelson.api.etcd.call.Proposals;
 import dev.keelson.api.etcd.call.Unary;
-import dev.keelson.api.etcd.call.Verb;
+import dev.keelson.api.etcd.call.UnaryHandler;
 import dev.keelson.api.etcd.quota.Cost;
 import dev.keelson.api.etcd.quota.SpaceGuard;
 import dev.keelson.api.proto.etcd.LeaseGrantRequest;
@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /** {@code Lease.LeaseGrant}: chooses id and TTL before they enter the log. */
-final class Grant implements Verb<LeaseGrantRequest, LeaseGrantResponse> {
+final class Grant implements UnaryHandler<LeaseGrantRequest, LeaseGrantResponse> {
   private final SpaceGuard space;
   private final Proposals proposals;
   private final Headers headers;
@@ -31,7 +31,7 @@ final class Grant implements Verb<LeaseGrantRequest, LeaseGrantResponse> {
   }
 
   @Override
-  public CompletableFuture<LeaseGrantResponse> answer(LeaseGrantRequest request) {
+  public CompletableFuture<LeaseGrantResponse> handle(LeaseGrantRequest request) {
     if (!space.allows(Cost.LEASE_GRANT)) {
       return space.refuse();
     }

@@ -29,8 +29,8 @@ final class KeepAliveStream extends ServerCall.Listener<LeaseKeepAliveRequest> {
   private final Function<LeaseKeepAliveRequest, CompletableFuture<Void>> checkPermission;
   private final Runnable leaderLost;
   private final OrderedSteps order = new OrderedSteps();
-  private int answered;
-  private boolean over;
+  private int responsesSent;
+  private boolean closed;
 
   KeepAliveStream(
       ServerCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse> call,
@@ -59,10 +59,10 @@ final class KeepAliveStream extends ServerCall.Listener<LeaseKeepAliveRequest> {
     var response = LeaseKeepAliveResponse.newBuilder() // as in etcd, the header predates the renewal
         .setHeader(headers.at(backend.store().revision()))
         .setID(request.getID());
-    byte[] question = LeaseQuestion.encode(new LeaseQuestion.Renew(request.getID()));
-    CompletableFuture<byte[]> answer =
-        checkPermission.apply(request).thenCompose(_ -> backend.replica().askLeader(question, timeout));
-    order.add(answer, () -> answer(response, answer));
+    byte[] query = LeaseQuery.encode(new LeaseQuery.Renew(request.getID()));
+    CompletableFuture<byte[]> leaderResponse =
+        checkPermission.apply(request).thenCompose(_ -> backend.replica().queryLeader(query, timeout));
+    order.add(leaderResponse, () -> respond(response, leaderResponse));
   }
 
   @Override
@@ -72,12 +72,12 @@ final class KeepAliveStream extends ServerCall.Listener<LeaseKeepAliveRequest> {
 
   @Override
   public void onReady() {
-    order.add(this::readOn);
+    order.add(this::requestMore);
   }
 
   @Override
   public void onCancel() {
-    order.add(() -> over = true);
+    order.add(() -> closed = true);
     leaderLoss.remove(leaderLost);
   }
 
@@ -86,24 +86,24 @@ final class KeepAliveStream extends ServerCall.Listener<LeaseKeepAliveRequest> {
     leaderLoss.remove(leaderLost);
   }
 
-  private void answer(LeaseKeepAliveResponse.Builder response, CompletableFuture<byte[]> answer) {
-    if (over) {
+  private void respond(LeaseKeepAliveResponse.Builder response, CompletableFuture<byte[]> leaderResponse) {
+    if (closed) {
       return;
     }
-    if (answer.isCompletedExceptionally()) {
-      close(Errors.status(answer.exceptionNow()));
+    if (leaderResponse.isCompletedExceptionally()) {
+      close(Errors.status(leaderResponse.exceptionNow()));
       return;
     }
-    call.sendMessage(response.setTTL(LeaseQuestion.seconds(answer.resultNow())).build());
-    answered++;
-    readOn();
+    call.sendMessage(response.setTTL(LeaseQuery.decodeSeconds(leaderResponse.resultNow())).build());
+    responsesSent++;
+    requestMore();
   }
 
   /** Reads the next request after each response, if the client reads the responses. */
-  private void readOn() {
-    if (!over && answered > 0 && call.isReady()) {
-      call.request(answered);
-      answered = 0;
+  private void requestMore() {
+    if (!closed && responsesSent > 0 && call.isReady()) {
+      call.request(responsesSent);
+      responsesSent = 0;
     }
   }
 
@@ -112,8 +112,8 @@ final class KeepAliveStream extends ServerCall.Listener<LeaseKeepAliveRequest> {
   }
 
   private void close(Status status) {
-    if (!over) {
-      over = true;
+    if (!closed) {
+      closed = true;
       call.close(status, new Metadata());
     }
   }

@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class LeaseKeeper implements CommitListener, LeadershipListener, LeaderQueries {
   /** The types of leader queries that it handles. */
-  public static final Set<Byte> KINDS = Set.of(LeaseQuestion.RENEW, LeaseQuestion.REMAINING);
+  public static final Set<Byte> KINDS = Set.of(LeaseQuery.RENEW, LeaseQuery.REMAINING);
 
   private final Loop loop;
   private final Time time;
@@ -57,7 +57,7 @@ public final class LeaseKeeper implements CommitListener, LeadershipListener, Le
   public void elected(long term) {
     loop.post(() -> {
       elected = true;
-      expiry.begin(term);
+      expiry.onElected(term);
       promoteWhenReady();
     });
   }
@@ -89,7 +89,7 @@ public final class LeaseKeeper implements CommitListener, LeadershipListener, Le
   }
 
   /** Sorts the leases by remaining TTL on the leader. Other members return them unchanged. */
-  CompletableFuture<List<Lease>> inOrder(List<Lease> leases) {
+  CompletableFuture<List<Lease>> sortByRemainingTtl(List<Lease> leases) {
     var sorted = new CompletableFuture<List<Lease>>();
     loop.post(() -> {
       long now = time.monotonicNanos();
@@ -100,19 +100,19 @@ public final class LeaseKeeper implements CommitListener, LeadershipListener, Le
   }
 
   @Override
-  public CompletableFuture<byte[]> answer(byte[] question) {
-    LeaseQuestion asked;
+  public CompletableFuture<byte[]> respond(byte[] encoded) {
+    LeaseQuery query;
     try {
-      asked = LeaseQuestion.decode(question);
+      query = LeaseQuery.decode(encoded);
     } catch (IllegalArgumentException unknown) {
       return CompletableFuture.failedFuture(unknown);
     }
-    var answer = new CompletableFuture<byte[]>();
+    var response = new CompletableFuture<byte[]>();
     loop.post(() -> {
-      leaseQueries.ask(asked, answer);
+      leaseQueries.handle(query, response);
       expiry.setTimer(); // a renewal can make a checkpoint due
     });
-    return answer;
+    return response;
   }
 
   @Override

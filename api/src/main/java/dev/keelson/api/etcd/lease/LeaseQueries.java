@@ -31,7 +31,7 @@ final class LeaseQueries {
   private final WorkMetrics work;
 
   /** Queries that wait for the revocation of an expired lease. */
-  private final Map<Long, List<CompletableFuture<byte[]>>> untilRevoked = new HashMap<>();
+  private final Map<Long, List<CompletableFuture<byte[]>>> awaitingRevocation = new HashMap<>();
 
   LeaseQueries(Loop loop, Time time, Lessor lessor, ReplicatedLeases replicated, WorkMetrics work) {
     this.loop = loop;
@@ -41,26 +41,27 @@ final class LeaseQueries {
     this.work = work;
   }
 
-  void ask(LeaseQuestion question, CompletableFuture<byte[]> answer) {
+  void handle(LeaseQuery query, CompletableFuture<byte[]> response) {
     if (!lessor.primary()) {
-      refuse(answer);
-    } else if (lessor.remainingNanos(question.id(), time.monotonicNanos()).isPresent()) {
-      answerKnown(question, answer);
+      refuse(response);
+    } else if (lessor.remainingNanos(query.id(), time.monotonicNanos()).isPresent()) {
+      respondForKnownLease(query, response);
     } else {
-      loop.deliver(replicated.confirm(), (_, failure) -> answerLater(question, failure == null, answer));
+      loop.deliver(replicated.confirmLeadership(),
+          (_, failure) -> respondAfterBarrier(query, failure == null, response));
     }
   }
 
   void revoked(long id) {
-    List<CompletableFuture<byte[]>> waiting = untilRevoked.remove(id);
+    List<CompletableFuture<byte[]>> waiting = awaitingRevocation.remove(id);
     if (waiting != null) {
-      waiting.forEach(answer -> answer.complete(LeaseQuestion.answer(NOT_RENEWED)));
+      waiting.forEach(response -> response.complete(LeaseQuery.encodeResponse(NOT_RENEWED)));
     }
   }
 
   /** Fails the renewals that wait for this lease's revocation, so their clients can retry. */
   void revocationFailed(long id) {
-    List<CompletableFuture<byte[]>> waiting = untilRevoked.remove(id);
+    List<CompletableFuture<byte[]>> waiting = awaitingRevocation.remove(id);
     if (waiting != null) {
       waiting.forEach(LeaseQueries::refuse);
     }
@@ -68,44 +69,44 @@ final class LeaseQueries {
 
   /** This member is no longer the leader: waiting clients must query the new one. */
   void stop() {
-    untilRevoked.values().forEach(waiting -> waiting.forEach(LeaseQueries::refuse));
-    untilRevoked.clear();
+    awaitingRevocation.values().forEach(waiting -> waiting.forEach(LeaseQueries::refuse));
+    awaitingRevocation.clear();
   }
 
-  private void answerLater(LeaseQuestion question, boolean leads, CompletableFuture<byte[]> answer) {
+  private void respondAfterBarrier(LeaseQuery query, boolean leads, CompletableFuture<byte[]> response) {
     if (!leads || !lessor.primary()) {
-      refuse(answer);
-    } else if (lessor.remainingNanos(question.id(), time.monotonicNanos()).isPresent()) {
-      answerKnown(question, answer);
+      refuse(response);
+    } else if (lessor.remainingNanos(query.id(), time.monotonicNanos()).isPresent()) {
+      respondForKnownLease(query, response);
     } else {
-      answer.complete(LeaseQuestion.answer(switch (question) {
-        case LeaseQuestion.Renew _ -> NOT_RENEWED;
-        case LeaseQuestion.Remaining _ -> UNKNOWN;
+      response.complete(LeaseQuery.encodeResponse(switch (query) {
+        case LeaseQuery.Renew _ -> NOT_RENEWED;
+        case LeaseQuery.Remaining _ -> UNKNOWN;
       }));
     }
   }
 
-  private void answerKnown(LeaseQuestion question, CompletableFuture<byte[]> answer) {
+  private void respondForKnownLease(LeaseQuery query, CompletableFuture<byte[]> response) {
     long nowNanos = time.monotonicNanos();
-    switch (question) {
-      case LeaseQuestion.Remaining(var id) -> {
+    switch (query) {
+      case LeaseQuery.Remaining(var id) -> {
         long leftNanos = lessor.remainingNanos(id, nowNanos).orElse(0);
-        answer.complete(LeaseQuestion.answer(leftNanos / SECOND_NANOS));
+        response.complete(LeaseQuery.encodeResponse(leftNanos / SECOND_NANOS));
       }
-      case LeaseQuestion.Renew(var id) -> {
+      case LeaseQuery.Renew(var id) -> {
         OptionalLong ttlSeconds = lessor.renew(id, nowNanos);
         if (ttlSeconds.isPresent()) {
           work.leaseRenewed();
-          answer.complete(LeaseQuestion.answer(ttlSeconds.getAsLong()));
+          response.complete(LeaseQuery.encodeResponse(ttlSeconds.getAsLong()));
         } else {
-          untilRevoked.computeIfAbsent(id, _ -> new ArrayList<>()).add(answer);
+          awaitingRevocation.computeIfAbsent(id, _ -> new ArrayList<>()).add(response);
         }
       }
     }
   }
 
-  static void refuse(CompletableFuture<byte[]> answer) {
-    answer.completeExceptionally(new ReplicationException(
+  static void refuse(CompletableFuture<byte[]> response) {
+    response.completeExceptionally(new ReplicationException(
         ReplicationException.Kind.LEADER_CHANGED, "this member is not the leader and does not track lease expiry"));
   }
 }

@@ -34,11 +34,11 @@ public final class LeaseService {
         .addMethod(Unary.method(LeaseGrpc.getLeaseTimeToLiveMethod(),
             new TimeToLive(backend, settings.requestTimeout())))
         .addMethod(Unary.method(LeaseGrpc.getLeaseLeasesMethod(),
-            _ -> backend.reads().serializable(() -> leases(backend)).thenCompose(keeper::inOrder)
+            _ -> backend.reads().serializable(() -> leases(backend)).thenCompose(keeper::sortByRemainingTtl)
                 .thenApply(leases -> list(backend, leases))))
         .addMethod(ServerMethodDefinition.create(LeaseGrpc.getLeaseKeepAliveMethod(), (call, metadata) ->
             new KeepAliveStream(call, backend, settings.requestTimeout(), leaderLoss,
-                renewals.ofRenewals(metadata, call.getAttributes())).start(metadata)))
+                renewals.forRenewals(metadata, call.getAttributes())).start(metadata)))
         .build();
   }
 

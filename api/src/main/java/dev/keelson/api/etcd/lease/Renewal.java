@@ -11,8 +11,8 @@ public final class Renewal {
   private Renewal() {}
 
   /** Completes with false if the lease has expired. */
-  public static CompletableFuture<Boolean> of(Backend backend, long lease) {
-    return backend.replica().askLeader(LeaseQuestion.encode(new LeaseQuestion.Renew(lease)), TIMEOUT)
-        .thenApply(answer -> LeaseQuestion.seconds(answer) > 0);
+  public static CompletableFuture<Boolean> renew(Backend backend, long lease) {
+    return backend.replica().queryLeader(LeaseQuery.encode(new LeaseQuery.Renew(lease)), TIMEOUT)
+        .thenApply(response -> LeaseQuery.decodeSeconds(response) > 0);
   }
 }

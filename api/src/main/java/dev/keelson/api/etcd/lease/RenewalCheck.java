@@ -10,5 +10,5 @@ import java.util.function.Function;
 @FunctionalInterface
 public interface RenewalCheck {
   /** Returns the check for one stream, which fails with a gRPC status unless the caller may send the request. */
-  Function<LeaseKeepAliveRequest, CompletableFuture<Void>> ofRenewals(Metadata headers, Attributes connection);
+  Function<LeaseKeepAliveRequest, CompletableFuture<Void>> forRenewals(Metadata headers, Attributes connection);
 }

@@ -25,7 +25,7 @@ record ReplicatedLeases(Store store, Replica replica, Duration timeout) {
   }
 
   /** Completes when this member has confirmed its leadership and applied all acknowledged writes. */
-  CompletableFuture<Void> confirm() {
+  CompletableFuture<Void> confirmLeadership() {
     return replica.readBarrier(timeout);
   }
 }

@@ -2,7 +2,7 @@ package dev.keelson.api.etcd.lease;
 
 import com.google.protobuf.UnsafeByteOperations;
 import dev.keelson.api.etcd.call.Backend;
-import dev.keelson.api.etcd.call.Verb;
+import dev.keelson.api.etcd.call.UnaryHandler;
 import dev.keelson.api.proto.etcd.LeaseTimeToLiveRequest;
 import dev.keelson.api.proto.etcd.LeaseTimeToLiveResponse;
 import dev.keelson.store.View;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code Lease.LeaseTimeToLive}: gets the remaining TTL from the leader, and the rest from the local store. */
-final class TimeToLive implements Verb<LeaseTimeToLiveRequest, LeaseTimeToLiveResponse> {
+final class TimeToLive implements UnaryHandler<LeaseTimeToLiveRequest, LeaseTimeToLiveResponse> {
   private static final long UNKNOWN = -1;
 
   private final Backend backend;
@@ -25,11 +25,11 @@ final class TimeToLive implements Verb<LeaseTimeToLiveRequest, LeaseTimeToLiveRe
   }
 
   @Override
-  public CompletableFuture<LeaseTimeToLiveResponse> answer(LeaseTimeToLiveRequest request) {
-    byte[] question = LeaseQuestion.encode(new LeaseQuestion.Remaining(request.getID()));
+  public CompletableFuture<LeaseTimeToLiveResponse> handle(LeaseTimeToLiveRequest request) {
+    byte[] query = LeaseQuery.encode(new LeaseQuery.Remaining(request.getID()));
     var replicated = backend.reads().linearizable(() -> readLocal(request));
-    return backend.replica().askLeader(question, timeout)
-        .thenCombine(replicated, (answer, response) -> response(response, LeaseQuestion.seconds(answer)));
+    return backend.replica().queryLeader(query, timeout)
+        .thenCombine(replicated, (remaining, response) -> response(response, LeaseQuery.decodeSeconds(remaining)));
   }
 
   private LeaseTimeToLiveResponse.Builder readLocal(LeaseTimeToLiveRequest request) {

@@ -33,7 +33,7 @@ public record DamagedMember(Path dataDirectory, String logDirectory) {
 
   /** Whether a member has failed because its store or log is damaged. */
   public static boolean isDamage(Throwable failure) {
-    return DamagedData.explains(failure);
+    return DamagedData.isCauseOf(failure);
   }
 
   /** Whether a failure message says that the member's files are intact, but its keys differ from the majority's. */
@@ -61,9 +61,9 @@ public record DamagedMember(Path dataDirectory, String logDirectory) {
   }
 
   /** Returns a name that none of the {@link #copies} has. */
-  public String nextCopy(Instant now) {
+  public String nextCopyName(Instant now) {
     var name = COPY_PREFIX + STAMP.format(now);
-    return Files.exists(unlocked().path().resolve(name)) ? nextCopy(now.plusSeconds(1)) : name;
+    return Files.exists(unlocked().path().resolve(name)) ? nextCopyName(now.plusSeconds(1)) : name;
   }
 
   /** Returns the disk space that would remain after creating a second store of the same size. */
@@ -93,7 +93,7 @@ public record DamagedMember(Path dataDirectory, String logDirectory) {
     var old = identity();
     if (old.memberId() != memberId) {
       AtomicFile.at(member.resolve(copy).resolve("identity")).write(Files.readAllBytes(member.resolve("identity")));
-      locked.remember(NewMember.identity(old.clusterId(), memberId, members));
+      locked.writeIdentity(NewMember.identity(old.clusterId(), memberId, members));
     }
     moveInto(member, copy,
         List.of(member.resolve("snap"), locked.store(), locked.checkpoints(), locked.log()));

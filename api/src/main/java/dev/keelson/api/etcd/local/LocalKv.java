@@ -8,8 +8,8 @@ import dev.keelson.api.etcd.kv.DeletionCheck;
 import dev.keelson.api.etcd.lease.Renewal;
 import dev.keelson.api.etcd.quota.Cost;
 import dev.keelson.api.etcd.quota.SpaceGuard;
-import dev.keelson.store.RangeAnswer;
 import dev.keelson.store.RangeCursor;
+import dev.keelson.store.RangeOutcome;
 import dev.keelson.store.View;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Compare;
@@ -68,10 +68,10 @@ public final class LocalKv {
 
   /** Returns a copy whose {@link #put} and {@link #delete} also require that {@code key} is at {@code revision}. */
   public LocalKv fencedBy(byte[] key, long revision) {
-    return new LocalKv(this, isAt(KeyRange.single(Bytes.wrap(key)), revision));
+    return new LocalKv(this, modRevisionIs(KeyRange.single(Bytes.wrap(key)), revision));
   }
 
-  private static Compare isAt(KeyRange key, long revision) {
+  private static Compare modRevisionIs(KeyRange key, long revision) {
     return new Compare(key, Compare.Target.MOD, Compare.Relation.EQUAL, revision, Bytes.EMPTY);
   }
 
@@ -82,12 +82,12 @@ public final class LocalKv {
 
   /** Returns the store's revision, linearizably. */
   public CompletableFuture<Long> revision() {
-    return backend.reads().confirmed().thenApply(_ -> backend.store().revision());
+    return backend.reads().barrier().thenApply(_ -> backend.store().revision());
   }
 
   /** For health checks: fails unless a linearizable read is possible within the timeout of etcd's clients. */
   public CompletableFuture<Void> probe() {
-    return probes.confirmed();
+    return probes.barrier();
   }
 
   /**
@@ -97,14 +97,14 @@ public final class LocalKv {
    * @param revision 0 = the current one
    */
   public CompletableFuture<LocalRange> range(byte[] from, byte[] to, long limit, long revision) {
-    backend.work().ranged();
+    backend.work().countRange();
     RangeQuery query = RangeQuery.all(range(from, to)).at(revision).limit(limit);
     return backend.reads().linearizable(() -> read(query));
   }
 
   /** Returns how many keys there are between {@code from} and {@code to}, without reading them. */
   public CompletableFuture<Long> count(byte[] from, byte[] to) {
-    backend.work().ranged();
+    backend.work().countRange();
     RangeQuery all = RangeQuery.all(range(from, to));
     var query = new RangeQuery(all.range(), 0, 0, all.order(), all.target(), false, true, 0, 0, 0, 0);
     return backend.reads().linearizable(() -> read(query).count());
@@ -120,14 +120,14 @@ public final class LocalKv {
     return put(key, value, expectedRevision, lease, List.of());
   }
 
-  /** Also puts {@code attached} in the same revision. The caller must check {@link #hasSpare} first. */
+  /** Also puts {@code attached} in the same revision. The caller must check {@link #hasSpareQuota} first. */
   public CompletableFuture<LocalSwap> put(
       byte[] key, byte[] value, long expectedRevision, long lease, List<Map.Entry<byte[], byte[]>> attached) {
     if (!space.allows(Cost.ofPut(key.length, value.length))) {
       return space.refuse();
     }
     var put = new Command.Put(Bytes.wrap(key), Bytes.wrap(value), lease, false, false, false);
-    return swap(key, expectedRevision, new Operation.Put(put), key.length + value.length, attached);
+    return compareAndSwap(key, expectedRevision, new Operation.Put(put), key.length + value.length, attached);
   }
 
   /** Deletes, if the key's newest version is that of {@code expectedRevision}. */
@@ -135,22 +135,22 @@ public final class LocalKv {
     return delete(key, expectedRevision, List.of());
   }
 
-  /** Also puts {@code attached} in the same revision. The caller must check {@link #hasSpare} first. */
+  /** Also puts {@code attached} in the same revision. The caller must check {@link #hasSpareQuota} first. */
   public CompletableFuture<LocalSwap> delete(
       byte[] key, long expectedRevision, List<Map.Entry<byte[], byte[]>> attached) {
     var delete = new Command.DeleteRange(KeyRange.single(Bytes.wrap(key)), false);
-    return swap(key, expectedRevision, new Operation.Delete(delete), key.length, attached);
+    return compareAndSwap(key, expectedRevision, new Operation.Delete(delete), key.length, attached);
   }
 
   /** Deletes all keys between {@code from} and {@code to}. Fails if the disk has no room for their history. */
   public CompletableFuture<Void> deleteRange(byte[] from, byte[] to) {
     var delete = new Command.DeleteRange(range(from, to), false);
-    return deletions.of(delete).thenCompose(_ -> backend.proposals().submit(delete)).thenAccept(_ -> {});
+    return deletions.verify(delete).thenCompose(_ -> backend.proposals().submit(delete)).thenAccept(_ -> {});
   }
 
   /** Whether optional data of this size may be written: the last quarter of the quota is kept for other writes. */
-  public boolean hasSpare(int bytes) {
-    return space.hasSpare(Cost.ofPut(0, bytes));
+  public boolean hasSpareQuota(int bytes) {
+    return space.hasSpareQuota(Cost.ofPut(0, bytes));
   }
 
   /** Whether this member's disk is too full for writes. */
@@ -176,7 +176,7 @@ public final class LocalKv {
   public CompletableFuture<Boolean> renew(byte[] key) {
     return range(key, new byte[0], 1, 0).thenCompose(found -> {
       long lease = found.rows().isEmpty() ? 0 : found.rows().getFirst().lease();
-      return lease == 0 ? CompletableFuture.completedFuture(false) : Renewal.of(backend, lease);
+      return lease == 0 ? CompletableFuture.completedFuture(false) : Renewal.renew(backend, lease);
     });
   }
 
@@ -192,8 +192,8 @@ public final class LocalKv {
     return watch;
   }
 
-  private CompletableFuture<LocalSwap> swap(byte[] key, long expectedRevision, Operation change, int changeBytes,
-      List<Map.Entry<byte[], byte[]>> attached) {
+  private CompletableFuture<LocalSwap> compareAndSwap(byte[] key, long expectedRevision, Operation change,
+      int changeBytes, List<Map.Entry<byte[], byte[]>> attached) {
     var changes = new ArrayList<>(List.of(change));
     int bytes = changeBytes;
     for (var put : attached) {
@@ -202,15 +202,15 @@ public final class LocalKv {
       bytes += put.getKey().length + put.getValue().length;
     }
     KeyRange single = KeyRange.single(Bytes.wrap(key));
-    var guard = isAt(single, expectedRevision);
+    var guard = modRevisionIs(single, expectedRevision);
     var guards = fence.map(also -> List.of(guard, also)).orElseGet(() -> List.of(guard));
-    var look = new Operation.Range(RangeQuery.all(single));
+    var readCurrent = new Operation.Range(RangeQuery.all(single));
     return backend.proposals()
-        .submit(new Command.Txn(guards, changes, List.of(look)), bytes + Limits.REQUEST_OVERHEAD_BYTES)
-        .thenApply(reply -> swapped((Reply.Txn) reply));
+        .submit(new Command.Txn(guards, changes, List.of(readCurrent)), bytes + Limits.REQUEST_OVERHEAD_BYTES)
+        .thenApply(reply -> toSwapResult((Reply.Txn) reply));
   }
 
-  private static LocalSwap swapped(Reply.Txn txn) {
+  private static LocalSwap toSwapResult(Reply.Txn txn) {
     Optional<LocalRow> current = txn.replies().getFirst() instanceof Reply.Range(var result)
         ? result.kvs().stream().findFirst().map(LocalRow::new)
         : Optional.empty();
@@ -220,15 +220,15 @@ public final class LocalKv {
   private LocalRange read(RangeQuery query) {
     try (View view = backend.store().view()) {
       return switch (view.range(query, Limits.RANGE_BYTES_MAX)) {
-        case RangeAnswer.Held(var result) -> new LocalRange(
+        case RangeOutcome.Held(var result) -> new LocalRange(
             result.revision(), result.kvs().stream().map(LocalRow::new).toList(), result.more(), result.count());
-        case RangeAnswer.Streamed(var cursor) -> first(cursor);
-        case RangeAnswer.Refused(var refusal) -> throw Errors.of(refusal).exception();
+        case RangeOutcome.Streamed(var cursor) -> readUpToLimit(cursor);
+        case RangeOutcome.Refused(var refusal) -> throw Errors.of(refusal).exception();
       };
     }
   }
 
-  private static LocalRange first(RangeCursor cursor) {
+  private static LocalRange readUpToLimit(RangeCursor cursor) {
     try (cursor) {
       var summary = cursor.summary();
       var rows = new ArrayList<LocalRow>();

@@ -42,7 +42,7 @@ public final class LocalMembers {
 
   /** Returns the members, linearizably. */
   public CompletableFuture<List<LocalMember>> list() {
-    return backend.reads().confirmed().thenCompose(_ -> listLocally());
+    return backend.reads().barrier().thenCompose(_ -> listLocally());
   }
 
   /** Returns the members from local state, which needs no majority. */
@@ -67,7 +67,7 @@ public final class LocalMembers {
   }
 
   /** Like {@link #onLost}, but reports only the voters that have stepped aside. */
-  public void onAside(Consumer<Set<Long>> listener) {
+  public void onSteppedAside(Consumer<Set<Long>> listener) {
     backend.replica().onLostMembers(lost -> listener.accept(
         lost.keySet().stream().filter(id -> lost.get(id) == MemberLoss.ASIDE).collect(Collectors.toSet())));
   }
@@ -102,20 +102,20 @@ public final class LocalMembers {
 
   /** Returns the new learner's id. {@code peerUrls} are valid and sorted. */
   public CompletableFuture<Long> addLearner(List<String> peerUrls) {
-    return changes.add(peerUrls, true).thenApply(ClusterService::changed).thenApply(Outcome.Changed::id);
+    return changes.add(peerUrls, true).thenApply(ClusterService::requireChanged).thenApply(Outcome.Changed::id);
   }
 
   /** Fails while the learner has not caught up. */
   public CompletableFuture<Void> promote(long id) {
-    return changes.promote(id).thenAccept(ClusterService::changed);
+    return changes.promote(id).thenAccept(ClusterService::requireChanged);
   }
 
   /** {@code peerUrls} must be valid and sorted. */
-  public CompletableFuture<Void> move(long id, List<String> peerUrls) {
-    return changes.move(id, peerUrls).thenAccept(ClusterService::changed);
+  public CompletableFuture<Void> updatePeerUrls(long id, List<String> peerUrls) {
+    return changes.updatePeerUrls(id, peerUrls).thenAccept(ClusterService::requireChanged);
   }
 
   public CompletableFuture<Void> remove(long id) {
-    return changes.remove(id).thenAccept(ClusterService::changed);
+    return changes.remove(id).thenAccept(ClusterService::requireChanged);
   }
 }

@@ -25,8 +25,8 @@ public final class LocalWatch implements AutoCloseable {
 
   /** Returns the next change, or empty after {@code timeout}. */
   public Optional<LocalChange> next(Duration timeout) throws InterruptedException {
-    LocalChange change = inbox.arrived.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
-    if (inbox.foundSpace()) {
+    LocalChange change = inbox.queue.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    if (inbox.shouldResume()) {
       hub.drained(inbox);
     }
     return Optional.ofNullable(change);
@@ -42,21 +42,21 @@ public final class LocalWatch implements AutoCloseable {
 
   @Override
   public void close() {
-    hub.inOrder(_ -> hub.closed(inbox));
-    inbox.arrived.add(new LocalChange.Closed());
+    hub.runInOrder(_ -> hub.closed(inbox));
+    inbox.queue.add(new LocalChange.Closed());
   }
 
   /** Filled by the hub's loop. Bounded: it refuses events when full, and final messages are added only once. */
   private static final class Inbox implements WatchSink {
-    private final LinkedBlockingQueue<LocalChange> arrived = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<LocalChange> queue = new LinkedBlockingQueue<>();
     private final AtomicBoolean waitsForSpace = new AtomicBoolean();
 
-    boolean foundSpace() {
+    boolean shouldResume() {
       return hasSpace() && waitsForSpace.getAndSet(false);
     }
 
     private boolean hasSpace() {
-      return arrived.size() < Limits.WATCH_BATCHES_MAX;
+      return queue.size() < Limits.WATCH_BATCHES_MAX;
     }
 
     @Override
@@ -76,7 +76,7 @@ public final class LocalWatch implements AutoCloseable {
         }
         waitsForSpace.set(false);
       }
-      arrived.add(new LocalChange.Events(batch.lastRevision(), batch.events().stream().map(Inbox::event).toList()));
+      queue.add(new LocalChange.Events(batch.lastRevision(), batch.events().stream().map(Inbox::event).toList()));
       return true;
     }
 
@@ -92,18 +92,18 @@ public final class LocalWatch implements AutoCloseable {
     @Override
     public void progress(long watchId, long revision) {
       if (hasSpace()) {
-        arrived.add(new LocalChange.Progress(revision));
+        queue.add(new LocalChange.Progress(revision));
       }
     }
 
     @Override
     public void compacted(long watchId, long compactedTo) {
-      arrived.add(new LocalChange.Compacted(compactedTo));
+      queue.add(new LocalChange.Compacted(compactedTo));
     }
 
     @Override
     public void cancelled(long watchId, long revision) {
-      arrived.add(new LocalChange.Closed());
+      queue.add(new LocalChange.Closed());
     }
   }
 }

@@ -3,10 +3,10 @@ package dev.keelson.api.etcd.local;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.worker.Threads;
-import dev.keelson.raft.PeerPages;
+import dev.keelson.raft.PeerHttpHandler;
 import dev.keelson.raft.PeerTls;
 import dev.keelson.raft.Replica;
-import dev.keelson.raft.wire.PageClient;
+import dev.keelson.raft.wire.PeerHttpClient;
 import dev.keelson.store.Store;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.DataFormat;
@@ -29,12 +29,12 @@ import org.jspecify.annotations.Nullable;
  * server can collect all reports, even without a leader. Thread-safe.
  */
 public final class MemberReports {
-  private static final String PAGE = "/keelson/status";
+  private static final String STATUS_PATH = "/keelson/status";
   private static final String NEWEST_FORMAT = "newestFormat";
   private static final String DAMAGE = "damage";
   private static final String ASIDE = "steppedAside";
   /** Less than the 5 s that etcdctl waits. */
-  private static final Duration FORMAT_ANSWER_MAX = Duration.ofSeconds(4);
+  private static final Duration FORMAT_QUERY_TIMEOUT = Duration.ofSeconds(4);
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Executor THREADS = Threads.executor("member request");
 
@@ -68,7 +68,7 @@ public final class MemberReports {
   }
 
   /** Adds the report and the registered handlers to the other HTTP endpoints of the peer port. */
-  public PeerPages pages(PeerPages others, Executor readers) {
+  public PeerHttpHandler pages(PeerHttpHandler others, Executor readers) {
     return (method, path) -> {
       for (var handler : handlers.entrySet()) {
         if (method.equals("POST") && path.startsWith(handler.getKey())) {
@@ -76,13 +76,13 @@ public final class MemberReports {
           return CompletableFuture.supplyAsync(() -> page(handler.getValue().apply(rest)), THREADS);
         }
       }
-      return !method.equals("GET") || !path.equals(PAGE) ? others.page(method, path)
-          : CompletableFuture.supplyAsync(() -> page(own().toString()), readers);
+      return !method.equals("GET") || !path.equals(STATUS_PATH) ? others.handle(method, path)
+          : CompletableFuture.supplyAsync(() -> page(ownReport().toString()), readers);
     };
   }
 
-  private static PeerPages.Page page(String json) {
-    return new PeerPages.Page("200 OK", Map.of("Content-Type", "application/json"), Bytes.utf8(json));
+  private static PeerHttpHandler.Response page(String json) {
+    return new PeerHttpHandler.Response("200 OK", Map.of("Content-Type", "application/json"), Bytes.utf8(json));
   }
 
   /** Returns the damage that this member has found in its store. */
@@ -92,7 +92,7 @@ public final class MemberReports {
 
   /** Whether the cluster has an alarm, as far as this member knows. */
   public boolean hasAlarm() {
-    return !own().path("alarms").isEmpty();
+    return !ownReport().path("alarms").isEmpty();
   }
 
   /** Whether the member of that report follows a leader, takes its entries, and has found no damage. */
@@ -101,7 +101,7 @@ public final class MemberReports {
   }
 
   /** Returns this member's report. Ids are hexadecimal; a leader adds the last log index of each other member. */
-  public ObjectNode own() {
+  public ObjectNode ownReport() {
     var report = JSON.createObjectNode().put(NEWEST_FORMAT, DataFormat.NEWEST);
     var known = source;
     if (known == null) {
@@ -127,22 +127,22 @@ public final class MemberReports {
   }
 
   /** Another member's report; it has no fields if that member is of a release without reports. Blocks. */
-  public ObjectNode of(LocalMember member, Duration timeout) throws IOException {
+  public ObjectNode fetchReport(LocalMember member, Duration timeout) throws IOException {
     return fetch(member.peerUrls(), timeout);
   }
 
   /** Returns the newest data format that another member reads; format 1 if it reports none. Blocks. */
   public int newestFormat(Member member) throws IOException {
-    return fetch(member.peerUrls(), FORMAT_ANSWER_MAX).path(NEWEST_FORMAT).asInt(DataFormat.FIRST);
+    return fetch(member.peerUrls(), FORMAT_QUERY_TIMEOUT).path(NEWEST_FORMAT).asInt(DataFormat.FIRST);
   }
 
   /** Calls another member's {@linkplain #serve handler}. The result has no fields if there is none. Blocks. */
   public ObjectNode post(Member member, String path, Duration timeout) throws IOException {
-    return body(PageClient.post(first(member.peerUrls()), path, tls, timeout));
+    return body(PeerHttpClient.post(first(member.peerUrls()), path, tls, timeout));
   }
 
   private ObjectNode fetch(List<String> peerUrls, Duration timeout) throws IOException {
-    return body(PageClient.get(first(peerUrls), PAGE, tls, timeout));
+    return body(PeerHttpClient.get(first(peerUrls), STATUS_PATH, tls, timeout));
   }
 
   private static String first(List<String> peerUrls) throws IOException {
@@ -152,8 +152,8 @@ public final class MemberReports {
     return peerUrls.getFirst();
   }
 
-  private static ObjectNode body(String whole) throws IOException {
-    var response = whole.split("\r\n\r\n", 2);
+  private static ObjectNode body(String rawResponse) throws IOException {
+    var response = rawResponse.split("\r\n\r\n", 2);
     if (response.length < 2) {
       throw new IOException("the connection was closed");
     }

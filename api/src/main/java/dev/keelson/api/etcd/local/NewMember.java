@@ -62,7 +62,7 @@ public final class NewMember implements AutoCloseable {
 
   /** Writes the identity of the member that the cluster has just added. */
   public void join(long clusterId, long memberId, List<LocalMember> members) throws DirectoryException {
-    directory.remember(identity(clusterId, memberId, members));
+    directory.writeIdentity(identity(clusterId, memberId, members));
   }
 
   static Identity identity(long clusterId, long memberId, List<LocalMember> members) {

@@ -3,7 +3,7 @@ package dev.keelson.api.etcd.maintenance;
 import dev.keelson.api.etcd.answer.Headers;
 import dev.keelson.api.etcd.call.Proposals;
 import dev.keelson.api.etcd.call.Reads;
-import dev.keelson.api.etcd.call.Verb;
+import dev.keelson.api.etcd.call.UnaryHandler;
 import dev.keelson.api.proto.etcd.AlarmMember;
 import dev.keelson.api.proto.etcd.AlarmRequest;
 import dev.keelson.api.proto.etcd.AlarmResponse;
@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code Maintenance.Alarm}: lists, activates and deactivates alarms. */
-final class AlarmVerb implements Verb<AlarmRequest, AlarmResponse> {
+final class AlarmVerb implements UnaryHandler<AlarmRequest, AlarmResponse> {
   private final Store store;
   private final Reads reads;
   private final Proposals proposals;
@@ -32,21 +32,21 @@ final class AlarmVerb implements Verb<AlarmRequest, AlarmResponse> {
   }
 
   @Override
-  public CompletableFuture<AlarmResponse> answer(AlarmRequest request) {
+  public CompletableFuture<AlarmResponse> handle(AlarmRequest request) {
     return switch (request.getAlarm()) {
-      case NONE -> answer(request, Alarm.Kind.NONE);
-      case NOSPACE -> answer(request, Alarm.Kind.NOSPACE);
-      case CORRUPT -> answer(request, Alarm.Kind.CORRUPT);
+      case NONE -> handle(request, Alarm.Kind.NONE);
+      case NOSPACE -> handle(request, Alarm.Kind.NOSPACE);
+      case CORRUPT -> handle(request, Alarm.Kind.CORRUPT);
       case UNRECOGNIZED -> unknown("alarm", request.getAlarmValue());
     };
   }
 
-  private CompletableFuture<AlarmResponse> answer(AlarmRequest request, Alarm.Kind kind) {
+  private CompletableFuture<AlarmResponse> handle(AlarmRequest request, Alarm.Kind kind) {
     var alarm = new Alarm(request.getMemberID(), kind);
     return switch (request.getAction()) {
       case GET -> reads.linearizable(() -> list(kind));
-      case ACTIVATE -> proposals.submit(new Command.RaiseAlarm(alarm)).thenApply(this::touched);
-      case DEACTIVATE -> proposals.submit(new Command.DisarmAlarm(alarm)).thenApply(this::touched);
+      case ACTIVATE -> proposals.submit(new Command.RaiseAlarm(alarm)).thenApply(this::toResponse);
+      case DEACTIVATE -> proposals.submit(new Command.DisarmAlarm(alarm)).thenApply(this::toResponse);
       case UNRECOGNIZED -> unknown("alarm action", request.getActionValue());
     };
   }
@@ -61,7 +61,7 @@ final class AlarmVerb implements Verb<AlarmRequest, AlarmResponse> {
     }
   }
 
-  private AlarmResponse touched(Reply reply) {
+  private AlarmResponse toResponse(Reply reply) {
     List<Alarm> alarms = reply instanceof Reply.Alarms touched ? touched.alarms() : List.of();
     return response(reply.revision(), alarms);
   }

@@ -4,7 +4,7 @@ import dev.keelson.api.etcd.answer.EtcdError;
 import dev.keelson.api.etcd.answer.ServerVersion;
 import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.call.Unary;
-import dev.keelson.api.etcd.call.Verb;
+import dev.keelson.api.etcd.call.UnaryHandler;
 import dev.keelson.api.etcd.cluster.ClusterVersion;
 import dev.keelson.api.proto.etcd.DowngradeRequest;
 import dev.keelson.api.proto.etcd.DowngradeResponse;
@@ -22,11 +22,11 @@ import java.util.regex.Pattern;
  * {@code Maintenance.Downgrade}, to the releases that report the previous etcd version. They read the data until its
  * format is raised, so enabling a downgrade converts nothing: it keeps the format from rising (decision 0035).
  */
-record Downgrade(Backend backend, ClusterVersion version) implements Verb<DowngradeRequest, DowngradeResponse> {
+record Downgrade(Backend backend, ClusterVersion version) implements UnaryHandler<DowngradeRequest, DowngradeResponse> {
   private static final Pattern VERSION = Pattern.compile("(\\d+\\.\\d+)(\\.\\d+([-+][\\w.+-]+)?)?");
 
   @Override
-  public CompletableFuture<DowngradeResponse> answer(DowngradeRequest request) {
+  public CompletableFuture<DowngradeResponse> handle(DowngradeRequest request) {
     return switch (request.getAction()) {
       case VALIDATE -> validate(request.getVersion()).thenApply(this::response);
       case ENABLE -> validate(request.getVersion()).thenCompose(minor -> enable().thenApply(_ -> response(minor)));

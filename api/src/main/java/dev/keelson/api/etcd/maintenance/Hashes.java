@@ -7,7 +7,7 @@ import dev.keelson.api.proto.etcd.HashKVRequest;
 import dev.keelson.api.proto.etcd.HashKVResponse;
 import dev.keelson.api.proto.etcd.HashRequest;
 import dev.keelson.api.proto.etcd.HashResponse;
-import dev.keelson.store.HashAnswer;
+import dev.keelson.store.HashOutcome;
 import dev.keelson.store.Store;
 import dev.keelson.store.View;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +27,7 @@ final class Hashes {
   CompletableFuture<HashKVResponse> hashKv(HashKVRequest request) {
     return slowTasks.run(() -> {
       try (View view = store.view()) {
-        HashAnswer.Hash hash = hash(view, request.getRevision());
+        HashOutcome.Hash hash = hash(view, request.getRevision());
         return HashKVResponse.newBuilder()
             .setHeader(headers.at(view.revision()))
             .setHash(hash.crc32c())
@@ -49,10 +49,10 @@ final class Hashes {
     });
   }
 
-  private static HashAnswer.Hash hash(View view, long revision) {
+  private static HashOutcome.Hash hash(View view, long revision) {
     return switch (view.hash(revision)) {
-      case HashAnswer.Hash hash -> hash;
-      case HashAnswer.Refused(var refusal) -> throw Errors.of(refusal).exception();
+      case HashOutcome.Hash hash -> hash;
+      case HashOutcome.Refused(var refusal) -> throw Errors.of(refusal).exception();
     };
   }
 }

@@ -3,7 +3,7 @@ package dev.keelson.api.etcd.maintenance;
 import dev.keelson.api.etcd.answer.Errors;
 import dev.keelson.api.etcd.answer.EtcdError;
 import dev.keelson.api.etcd.call.Unary;
-import dev.keelson.api.etcd.call.Verb;
+import dev.keelson.api.etcd.call.UnaryHandler;
 import dev.keelson.api.proto.etcd.MoveLeaderRequest;
 import dev.keelson.api.proto.etcd.MoveLeaderResponse;
 import dev.keelson.raft.RaftStatus;
@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code Maintenance.MoveLeader}: transfers leadership to another voter. As in etcd, the response has no header. */
-final class MoveLeader implements Verb<MoveLeaderRequest, MoveLeaderResponse> {
+final class MoveLeader implements UnaryHandler<MoveLeaderRequest, MoveLeaderResponse> {
   private final Store store;
   private final Replica replica;
   private final Duration timeout;
@@ -28,7 +28,7 @@ final class MoveLeader implements Verb<MoveLeaderRequest, MoveLeaderResponse> {
   }
 
   @Override
-  public CompletableFuture<MoveLeaderResponse> answer(MoveLeaderRequest request) {
+  public CompletableFuture<MoveLeaderResponse> handle(MoveLeaderRequest request) {
     RaftStatus status = replica.status();
     if (!status.leads()) {
       return Unary.refused(EtcdError.NOT_LEADER);

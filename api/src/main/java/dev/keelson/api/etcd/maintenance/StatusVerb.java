@@ -3,7 +3,7 @@ package dev.keelson.api.etcd.maintenance;
 import dev.keelson.api.etcd.answer.EtcdError;
 import dev.keelson.api.etcd.answer.Headers;
 import dev.keelson.api.etcd.answer.ServerVersion;
-import dev.keelson.api.etcd.call.Verb;
+import dev.keelson.api.etcd.call.UnaryHandler;
 import dev.keelson.api.etcd.quota.Quota;
 import dev.keelson.api.proto.etcd.DowngradeInfo;
 import dev.keelson.api.proto.etcd.StatusRequest;
@@ -16,7 +16,7 @@ import dev.keelson.store.model.Alarm;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code Maintenance.Status}: the state of this member. It also responds without a leader. */
-final class StatusVerb implements Verb<StatusRequest, StatusResponse> {
+final class StatusVerb implements UnaryHandler<StatusRequest, StatusResponse> {
   private final Store store;
   private final Replica replica;
   private final Quota quota;
@@ -30,7 +30,7 @@ final class StatusVerb implements Verb<StatusRequest, StatusResponse> {
   }
 
   @Override
-  public CompletableFuture<StatusResponse> answer(StatusRequest request) {
+  public CompletableFuture<StatusResponse> handle(StatusRequest request) {
     RaftStatus raft = replica.status();
     boolean downgrading = store.isDowngrading();
     var response = StatusResponse.newBuilder()
@@ -58,13 +58,13 @@ final class StatusVerb implements Verb<StatusRequest, StatusResponse> {
     try (View view = store.view()) {
       long self = response.getHeader().getMemberId();
       response.setIsLearner(view.members().stream().anyMatch(member -> member.id() == self && member.learner()));
-      view.alarms().forEach(alarm -> response.addErrors(words(alarm)));
+      view.alarms().forEach(alarm -> response.addErrors(goText(alarm)));
     }
     return CompletableFuture.completedFuture(response.build());
   }
 
   /** Go's text form of {@code AlarmMember}, trailing blank included; tools look for {@code alarm:NOSPACE}. */
-  private static String words(Alarm alarm) {
+  private static String goText(Alarm alarm) {
     return "memberID:" + Long.toUnsignedString(alarm.memberId()) + " alarm:" + alarm.kind() + " ";
   }
 }

@@ -31,17 +31,17 @@ public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, Li
    * Finds the members in the SRV records of a domain. A record is this member's if its address and scheme match. The
    * names of other members do not matter, so each is named after its URL.
    */
-  public static Bootstrap discovered(String ownName, List<String> ownPeerUrls, Discovery discovery, String token)
+  public static Bootstrap fromSrvRecords(String ownName, List<String> ownPeerUrls, Discovery discovery, String token)
       throws DirectoryException {
     var own = resolved(ownPeerUrls);
     var scheme = URI.create(ownPeerUrls.getFirst()).getScheme();
     var members = new HashMap<String, List<String>>();
     try {
-      for (var place : discovery.peers()) {
-        if (!own.containsAll(resolved(List.of(place.url())))) {
-          members.put(place.url(), List.of(place.url()));
-        } else if (place.scheme().equals(scheme)) {
-          members.put(ownName, List.of(place.url()));
+      for (var peer : discovery.peers()) {
+        if (!own.containsAll(resolved(List.of(peer.url())))) {
+          members.put(peer.url(), List.of(peer.url()));
+        } else if (peer.scheme().equals(scheme)) {
+          members.put(ownName, List.of(peer.url()));
         }
       }
     } catch (IOException unknown) {
@@ -56,20 +56,20 @@ public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, Li
   }
 
   /** Registers with a v2 discovery service and returns the discovered cluster. Blocks until it is complete. */
-  public Bootstrap registered(URI directory, Proxy proxy) throws DirectoryException {
-    return registered(new DiscoveryKeys(directory, proxy));
+  public Bootstrap register(URI directory, Proxy proxy) throws DirectoryException {
+    return register(new DiscoveryV2Keys(directory, proxy));
   }
 
   /** Registers with a v3 discovery service and returns the discovered cluster. Blocks until it is complete. */
-  public Bootstrap registered(DiscoveryCluster cluster) throws DirectoryException {
+  public Bootstrap register(DiscoveryCluster cluster) throws DirectoryException {
     try (var keys = DiscoveryV3Keys.open(cluster)) {
-      return registered(keys);
+      return register(keys);
     } catch (IOException unusable) {
       throw new DirectoryException("cannot connect to --discovery-endpoints: " + unusable.getMessage());
     }
   }
 
-  private Bootstrap registered(DiscoveryRegistry registry) throws DirectoryException {
+  private Bootstrap register(DiscoveryRegistry registry) throws DirectoryException {
     var memberId = Long.toHexString(alone().identity().memberId());
     var self = ownPeerUrls.stream().map(url -> ownName + "=" + url).collect(Collectors.joining(","));
     return new Bootstrap(ownName, ownPeerUrls, new DiscoveryService(registry, memberId).join(self), token);
@@ -77,7 +77,7 @@ public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, Li
 
   /** Derives the cluster and member IDs. Throws if the member list is invalid. */
   public Identity identity() throws DirectoryException {
-    List<String> listed = ownListed();
+    List<String> listed = validatedOwnUrls();
     List<Member> members = peerUrls.values().stream()
         .map(urls -> new Member(MemberIds.member(urls, token), "", urls, List.of(), false))
         .sorted((one, other) -> Long.compareUnsigned(one.id(), other.id()))
@@ -92,13 +92,13 @@ public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, Li
 
   /** Returns the URLs of other members that can be queried about an existing cluster. */
   public List<String> otherPeerUrls() throws DirectoryException {
-    List<String> own = ownListed();
+    List<String> own = validatedOwnUrls();
     return peerUrls.values().stream().flatMap(List::stream).filter(url -> !own.contains(url)).sorted().toList();
   }
 
   /** Finds this member in a running cluster. Throws if the member lists do not match. */
-  public Identity joining(long clusterId, List<Member> members) throws DirectoryException {
-    List<String> own = ownListed();
+  public Identity identityIn(long clusterId, List<Member> members) throws DirectoryException {
+    List<String> own = validatedOwnUrls();
     if (members.size() != peerUrls.size()) {
       throw mismatch(members, "member count is unequal");
     }
@@ -112,13 +112,14 @@ public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, Li
   }
 
   private static DirectoryException mismatch(List<Member> members, String why) {
-    String there = members.stream().flatMap(member -> member.peerUrls().stream()).sorted()
+    String actualUrls = members.stream().flatMap(member -> member.peerUrls().stream()).sorted()
         .collect(Collectors.joining(","));
     return new DirectoryException("error validating peerURLs: " + why + "; the cluster's members have the peer URLs "
-        + there + ": add this member first (keelson-etcdctl member add), and list all members in --initial-cluster");
+        + actualUrls
+        + ": add this member first (keelson-etcdctl member add), and list all members in --initial-cluster");
   }
 
-  private List<String> ownListed() throws DirectoryException {
+  private List<String> validatedOwnUrls() throws DirectoryException {
     List<String> listed = peerUrls.get(ownName);
     if (listed == null) {
       throw new DirectoryException("couldn't find local name \"" + ownName

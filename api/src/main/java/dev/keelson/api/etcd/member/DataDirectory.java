@@ -41,7 +41,7 @@ public final class DataDirectory implements AutoCloseable {
       return new DataDirectory(member, lock);
     } catch (FileSystemException failed) {
       throw new DirectoryException("cannot use the data directory " + dataDirectory + " (--data-dir): "
-          + failed.getFile() + ": " + Causes.ofFile(failed));
+          + failed.getFile() + ": " + Causes.describeFileError(failed));
     } catch (IOException failed) {
       throw new DirectoryException("cannot use the data directory " + dataDirectory + ": " + failed
           + "; choose another --data-dir or correct its permissions");
@@ -105,7 +105,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** Writes the identity of this member, which never changes. */
-  public void remember(Identity identity) throws DirectoryException {
+  public void writeIdentity(Identity identity) throws DirectoryException {
     try {
       Files.deleteIfExists(appliedMark()); // left by an earlier member whose other files were removed
       identityFile.write(identity);
@@ -121,21 +121,21 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** Whether --force-new-cluster has begun, so that the member list may still contain other members. */
-  public boolean isLeavingOthers() {
-    return Files.exists(leaving());
+  public boolean isForcingNewCluster() {
+    return Files.exists(forceMarker());
   }
 
   /** Durably records that --force-new-cluster has begun or finished, so that a restart can complete it. */
-  public void setLeavingOthers(boolean begun) throws IOException {
+  public void setForcingNewCluster(boolean begun) throws IOException {
     if (begun) {
-      Files.write(leaving(), new byte[0]);
+      Files.write(forceMarker(), new byte[0]);
     } else {
-      Files.deleteIfExists(leaving());
+      Files.deleteIfExists(forceMarker());
     }
     FileSync.sync(member);
   }
 
-  private Path leaving() {
+  private Path forceMarker() {
     return member.resolve("leaving-others");
   }
 
@@ -154,7 +154,7 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Returns the file that records the last applied entry. */
   public Path appliedMark() {
-    return AppliedMark.beside(checkpoints());
+    return AppliedMark.pathNextTo(checkpoints());
   }
 
   public Path path() {

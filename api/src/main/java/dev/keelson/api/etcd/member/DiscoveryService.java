@@ -32,16 +32,16 @@ record DiscoveryService(DiscoveryRegistry keys, String memberId) {
   Map<String, List<String>> join(String self) throws DirectoryException {
     try {
       int size = size();
-      var _ = retried(() -> members(size)); // fails before registering if the cluster is full
+      var _ = withRetries(() -> members(size)); // fails before registering if the cluster is full
       register(self);
-      var members = retried(() -> members(size));
+      var members = withRetries(() -> members(size));
       while (members.entries().size() < size) {
         var known = members;
         LOG.atInfo().addKeyValue("discovery-url", keys.location())
             .addKeyValue("found-peers", known.entries().size())
             .addKeyValue("needed-peers", size - known.entries().size())
             .log("found peers from discovery server; waiting for more");
-        members = retried(() -> {
+        members = withRetries(() -> {
           keys.awaitChange(known.index());
           return members(size);
         });
@@ -51,7 +51,7 @@ record DiscoveryService(DiscoveryRegistry keys, String memberId) {
       return cluster(members.entries(), size);
     } catch (Refusal refused) {
       throw failed(String.valueOf(refused.getMessage()), "");
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw failed("interrupted", "");
     }
@@ -61,13 +61,13 @@ record DiscoveryService(DiscoveryRegistry keys, String memberId) {
     return new DirectoryException("failed to join discovery cluster (" + why + ") at " + keys.location() + remedy);
   }
 
-  private String another() {
+  private String newTokenHint() {
     return "; use a new discovery " + keys.identifier() + " for each new cluster";
   }
 
   private int size() throws DirectoryException, Refusal, InterruptedException {
     try {
-      int size = Integer.parseInt(retried(() -> keys.read("_config/size")));
+      int size = Integer.parseInt(withRetries(() -> keys.read("_config/size")));
       if (size > 0) {
         return size;
       }
@@ -102,13 +102,13 @@ record DiscoveryService(DiscoveryRegistry keys, String memberId) {
   private Listing members(int size) throws IOException, Refusal, DirectoryException {
     var found = keys.list();
     var first = found.entries().subList(0, Math.min(size, found.entries().size()));
-    if (first.size() == size && !isIn(first)) {
-      throw failed("discovery: cluster is full", another());
+    if (first.size() == size && !containsSelf(first)) {
+      throw failed("discovery: cluster is full", newTokenHint());
     }
     return new Listing(first, found.index());
   }
 
-  private boolean isIn(List<Entry> entries) {
+  private boolean containsSelf(List<Entry> entries) {
     return entries.stream().anyMatch(entry -> entry.name().equals(memberId));
   }
 
@@ -118,34 +118,34 @@ record DiscoveryService(DiscoveryRegistry keys, String memberId) {
       for (var pair : entry.value().split(",", -1)) {
         int equals = pair.indexOf('=');
         if (equals <= 0) {
-          throw failed("discovery: invalid URL", another());
+          throw failed("discovery: invalid URL", newTokenHint());
         }
-        members.merge(pair.substring(0, equals), List.of(pair.substring(equals + 1)), DiscoveryService::both);
+        members.merge(pair.substring(0, equals), List.of(pair.substring(equals + 1)), DiscoveryService::mergeSorted);
       }
     }
     if (members.size() != size) {
-      throw failed("discovery: found duplicate name", ": give each member a unique --name" + another());
+      throw failed("discovery: found duplicate name", ": give each member a unique --name" + newTokenHint());
     }
     return members;
   }
 
-  private static List<String> both(List<String> some, List<String> more) {
+  private static List<String> mergeSorted(List<String> some, List<String> more) {
     return Stream.concat(some.stream(), more.stream()).sorted().toList();
   }
 
   @FunctionalInterface
-  private interface Question<T> {
-    T ask() throws IOException, Refusal, DirectoryException;
+  private interface RegistryCall<T> {
+    T call() throws IOException, Refusal, DirectoryException;
   }
 
   /** Retries until there is a response, with etcd's backoff. */
-  private <T> T retried(Question<T> question) throws Refusal, DirectoryException, InterruptedException {
+  private <T> T withRetries(RegistryCall<T> request) throws Refusal, DirectoryException, InterruptedException {
     for (int tries = 1;; tries++) {
       try {
-        return question.ask();
-      } catch (IOException silent) {
+        return request.call();
+      } catch (IOException unreachable) {
         var pause = Duration.ofSeconds(1L << Math.min(tries, DOUBLINGS_MAX));
-        LOG.atWarn().addKeyValue("url", keys.location()).addKeyValue("reason", Causes.of(silent))
+        LOG.atWarn().addKeyValue("url", keys.location()).addKeyValue("reason", Causes.of(unreachable))
             .addKeyValue("backoff", pause.toSeconds() + "s").log("retry connecting to discovery service");
         Thread.sleep(pause);
       }

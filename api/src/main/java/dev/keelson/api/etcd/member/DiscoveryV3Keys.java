@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
 final class DiscoveryV3Keys implements DiscoveryRegistry, AutoCloseable {
   private static final int RECEIVE_BYTES_MAX = 4 << 20;
   /** After this time the keys are read again, because the member that is watched may have lost its cluster. */
-  private static final Duration CHANGE_MAX = Duration.ofMinutes(1);
+  private static final Duration WATCH_TIMEOUT = Duration.ofMinutes(1);
   private static final Set<Status.Code> REFUSALS = Set.of(Status.Code.INVALID_ARGUMENT, Status.Code.PERMISSION_DENIED);
 
   private final DiscoveryCluster cluster;
@@ -87,10 +87,10 @@ final class DiscoveryV3Keys implements DiscoveryRegistry, AutoCloseable {
 
   @Override
   public Listing list() throws IOException, Refusal {
-    var request = RangeRequest.newBuilder().setKey(firstMember()).setRangeEnd(afterMembers()).build();
+    var request = RangeRequest.newBuilder().setKey(membersStart()).setRangeEnd(membersEnd()).build();
     var found = call(channel -> kv(channel).range(request));
     return new Listing(found.getKvsList().stream()
-        .map(kv -> new Entry(kv.getKey().substring(firstMember().size()).toStringUtf8(),
+        .map(kv -> new Entry(kv.getKey().substring(membersStart().size()).toStringUtf8(),
             kv.getValue().toStringUtf8().strip(), kv.getCreateRevision()))
         .sorted(Comparator.comparingLong(Entry::createdIndex)).toList(), found.getHeader().getRevision());
   }
@@ -98,9 +98,9 @@ final class DiscoveryV3Keys implements DiscoveryRegistry, AutoCloseable {
   @Override
   public void awaitChange(long index) throws IOException, Refusal {
     var request = WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder()
-        .setKey(firstMember()).setRangeEnd(afterMembers()).setStartRevision(index + 1)).build();
+        .setKey(membersStart()).setRangeEnd(membersEnd()).setStartRevision(index + 1)).build();
     var _ = call(channel -> {
-      var options = CallOptions.DEFAULT.withDeadlineAfter(CHANGE_MAX.toNanos(), TimeUnit.NANOSECONDS);
+      var options = CallOptions.DEFAULT.withDeadlineAfter(WATCH_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
       var watch = ClientCalls.blockingBidiStreamingCall(channel, WatchGrpc.getWatchMethod(), options);
       try {
         var response = watch.write(request) ? watch.read() : null;
@@ -126,7 +126,7 @@ final class DiscoveryV3Keys implements DiscoveryRegistry, AutoCloseable {
   private <T> T call(Function<Channel, T> request) throws IOException, Refusal {
     members.awaitConnection(cluster.dialTimeout());
     try {
-      return request.apply(loggedIn());
+      return request.apply(logIn());
     } catch (StatusRuntimeException failed) {
       String reason = MemberChannels.reason(failed.getStatus());
       if (REFUSALS.contains(failed.getStatus().getCode())) {
@@ -136,7 +136,7 @@ final class DiscoveryV3Keys implements DiscoveryRegistry, AutoCloseable {
     }
   }
 
-  private Channel loggedIn() {
+  private Channel logIn() {
     if (cluster.user().isEmpty()) {
       return members;
     }
@@ -159,11 +159,11 @@ final class DiscoveryV3Keys implements DiscoveryRegistry, AutoCloseable {
     return KVGrpc.newBlockingStub(channel).withDeadlineAfter(cluster.requestTimeout().toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  private ByteString firstMember() {
+  private ByteString membersStart() {
     return bytes(prefix + "members/");
   }
 
-  private ByteString afterMembers() {
+  private ByteString membersEnd() {
     return bytes(prefix + "members0"); // '0' follows '/'
   }
 

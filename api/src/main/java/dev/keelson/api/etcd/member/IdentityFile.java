@@ -89,6 +89,6 @@ final class IdentityFile {
   }
 
   private void replace(CharSequence text) throws IOException {
-    AtomicFile.at(path).withDraft(path.getFileName() + ".tmp").write(text.toString());
+    AtomicFile.at(path).withTempName(path.getFileName() + ".tmp").write(text.toString());
   }
 }

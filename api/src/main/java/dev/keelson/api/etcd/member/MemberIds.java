@@ -15,17 +15,17 @@ public final class MemberIds {
   /** Returns the first eight bytes of SHA-1 over the sorted peer URLs and the cluster's token. */
   public static long member(List<String> peerUrls, String token) {
     String text = String.join("", peerUrls.stream().sorted().toList()) + token;
-    return firstEight(text.getBytes(StandardCharsets.UTF_8));
+    return sha1Prefix(text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Returns the first eight bytes of SHA-1 over the members' ids in ascending order. */
   public static long cluster(Collection<Member> members) {
     var ids = ByteBuffer.allocate(members.size() * Long.BYTES);
     members.stream().map(Member::id).sorted(Long::compareUnsigned).forEach(ids::putLong);
-    return firstEight(ids.array());
+    return sha1Prefix(ids.array());
   }
 
-  private static long firstEight(byte[] input) {
+  private static long sha1Prefix(byte[] input) {
     try {
       return ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(input)).getLong();
     } catch (NoSuchAlgorithmException missing) {

@@ -41,11 +41,11 @@ public final class Publisher {
     var announcement = new Command.PublishMember(identity.memberId(), name, clientUrls);
     return replica.propose(new Command.BootstrapMembers(identity.members()), timeout)
         .thenCompose(_ -> replica.propose(announcement, timeout))
-        .thenAccept(_ -> published(announcement))
-        .exceptionallyCompose(failure -> again(announcement, failure));
+        .thenAccept(_ -> logPublished(announcement))
+        .exceptionallyCompose(failure -> retryLater(announcement, failure));
   }
 
-  private void published(Command.PublishMember announcement) {
+  private void logPublished(Command.PublishMember announcement) {
     LOG.atInfo()
         .addKeyValue("local-member-id", Long.toHexString(identity.memberId()))
         .addKeyValue("local-member-attributes",
@@ -56,7 +56,7 @@ public final class Publisher {
         .log("published local member to cluster through raft");
   }
 
-  private CompletableFuture<Void> again(Command.PublishMember announcement, Throwable failure) {
+  private CompletableFuture<Void> retryLater(Command.PublishMember announcement, Throwable failure) {
     if (failure.getCause() instanceof ReplicationException cause && cause.kind() == ReplicationException.Kind.STOPPED) {
       return CompletableFuture.failedFuture(cause);
     }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.keelson.base.Causes;
 import dev.keelson.raft.PeerTls;
-import dev.keelson.raft.wire.PageClient;
+import dev.keelson.raft.wire.PeerHttpClient;
 import dev.keelson.store.model.DataFormat;
 import dev.keelson.store.model.Member;
 import java.io.IOException;
@@ -27,7 +27,7 @@ public record RunningCluster(long clusterId, List<Member> members) {
   private static final Logger LOG = LoggerFactory.getLogger(RunningCluster.class);
 
   /** The timeout per member, for connection, TLS handshake and response together. */
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
   private static final int HEXADECIMAL = 16;
   private static final Pattern CLUSTER_ID = Pattern.compile("(?im)^X-Etcd-Cluster-Id: *(\\p{XDigit}+)");
@@ -38,17 +38,17 @@ public record RunningCluster(long clusterId, List<Member> members) {
   }
 
   /** Queries the URLs in order until one responds. Blocks. */
-  public static RunningCluster ask(List<String> peerUrls, Optional<PeerTls> tls) throws DirectoryException {
+  public static RunningCluster fetch(List<String> peerUrls, Optional<PeerTls> tls) throws DirectoryException {
     List<String> failures = new ArrayList<>();
     var remedy = "; start the other members of --initial-cluster first";
     for (String url : peerUrls) {
       try {
         return get(url, tls);
       } catch (IOException | RuntimeException refused) {
-        var cause = Causes.ofConnection(refused);
+        var cause = Causes.describeConnectionError(refused);
         LOG.warn("could not get cluster response from {}: {}", url, cause);
         failures.add(url + ": " + cause);
-        if (Causes.ofCertificate(refused).isPresent()) {
+        if (Causes.describeCertificateError(refused).isPresent()) {
           remedy = ""; // that member is running; the certificate error names the remedy
         }
       }
@@ -58,7 +58,7 @@ public record RunningCluster(long clusterId, List<Member> members) {
   }
 
   private static RunningCluster get(String peerUrl, Optional<PeerTls> tls) throws IOException, DirectoryException {
-    String[] headAndBody = PageClient.get(peerUrl, "/members", tls, ANSWER_MAX).split("\r\n\r\n", 2);
+    String[] headAndBody = PeerHttpClient.get(peerUrl, "/members", tls, REQUEST_TIMEOUT).split("\r\n\r\n", 2);
     Matcher clusterId = CLUSTER_ID.matcher(headAndBody[0]);
     if (headAndBody.length < 2 || !clusterId.find()
         || !(new ObjectMapper().readTree(headAndBody[1]) instanceof ArrayNode list)) {

@@ -36,8 +36,8 @@ public final class MemberMetrics {
     all.addAll(replication());
     all.addAll(writes());
     all.addAll(storage());
-    all.addAll(working());
-    all.addAll(watching());
+    all.addAll(performance());
+    all.addAll(watchFamilies());
     return all;
   }
 
@@ -64,23 +64,23 @@ public final class MemberMetrics {
         Family.gauge("etcd_server_is_leader", "Whether or not this member is a leader. 1 if is, 0 otherwise.",
             () -> replica.status().leads() ? 1 : 0),
         fromView("etcd_server_is_learner", "Whether or not this member is a learner. 1 if is, 0 otherwise.",
-            view -> view.members().stream().anyMatch(this::isLearningSelf) ? 1 : 0),
+            view -> view.members().stream().anyMatch(this::isSelfAndLearner) ? 1 : 0),
         Family.counter("etcd_server_leader_changes_seen_total", "The number of leader changes seen.",
-            () -> replica.figures().leaderChanges()),
+            () -> replica.stats().leaderChanges()),
         Family.gauge("etcd_server_proposals_committed_total", "The total number of consensus proposals committed.",
             () -> replica.status().commitIndex()),
         Family.gauge("etcd_server_proposals_applied_total", "The total number of consensus proposals applied.",
             () -> replica.status().appliedIndex()),
         Family.gauge("etcd_server_proposals_pending", "The current number of pending proposals to commit.",
-            () -> replica.figures().proposalsPending()),
+            () -> replica.stats().proposalsPending()),
         Family.counter("etcd_server_proposals_failed_total", "The total number of failed proposals seen.",
-            () -> replica.figures().proposalsFailed()),
+            () -> replica.stats().proposalsFailed()),
         Family.counter("etcd_network_snapshot_send_success", "Total number of successful snapshot sends.",
-            () -> replica.figures().checkpointsSent()),
+            () -> replica.stats().checkpointsSent()),
         Family.counter("etcd_network_snapshot_receive_success", "Total number of successful snapshot receives.",
-            () -> replica.figures().checkpointsReceived()),
+            () -> replica.stats().checkpointsReceived()),
         Family.histogram("etcd_disk_wal_fsync_duration_seconds", "The latency distributions of fsync called by WAL.",
-            () -> replica.figures().walFsyncs()));
+            () -> replica.stats().walFsyncs()));
   }
 
   /** Keelson's own metrics, named after the write stages in docs/internals/store.md. */
@@ -88,13 +88,13 @@ public final class MemberMetrics {
     return List.of(
         Family.histogram("keelson_write_proposed_duration_seconds",
             "Time from receiving a write to proposing it to the leader.",
-            () -> replica.figures().writes().proposed()),
+            () -> replica.stats().writes().proposed()),
         Family.histogram("keelson_write_committed_duration_seconds",
             "Time from proposing a write until it is committed by a majority and ready to be applied.",
-            () -> replica.figures().writes().committed()),
+            () -> replica.stats().writes().committed()),
         Family.histogram("keelson_write_applied_duration_seconds",
             "Time to apply a committed write on this member and respond.",
-            () -> replica.figures().writes().applied()));
+            () -> replica.stats().writes().applied()));
   }
 
   private List<Family> storage() {
@@ -109,7 +109,7 @@ public final class MemberMetrics {
         fromView("etcd_debugging_mvcc_keys_total", "Total number of keys.", View::keyCount));
   }
 
-  private List<Family> working() {
+  private List<Family> performance() {
     return List.of(
         Family.histogram("etcd_disk_backend_commit_duration_seconds",
             "The latency distributions of commit called by backend.", () -> workCounters.commits().histogram()),
@@ -121,10 +121,10 @@ public final class MemberMetrics {
             () -> workCounters.failedReadIndexes().getAsLong()),
         Family.counter("etcd_server_heartbeat_send_failures_total",
             "The total number of leader heartbeats that had to be sent again.",
-            () -> replica.figures().heartbeatsUnanswered()));
+            () -> replica.stats().heartbeatsUnanswered()));
   }
 
-  private List<Family> watching() {
+  private List<Family> watchFamilies() {
     return List.of(
         Family.gauge("etcd_debugging_mvcc_watch_stream_total", "Total number of watch streams.", watch::streams),
         Family.gauge("etcd_debugging_mvcc_watcher_total", "Total number of watchers.", watch::watchers),
@@ -134,7 +134,7 @@ public final class MemberMetrics {
             watch::pendingEvents));
   }
 
-  private boolean isLearningSelf(Member member) {
+  private boolean isSelfAndLearner(Member member) {
     return member.id() == facts.memberId() && member.learner();
   }
 

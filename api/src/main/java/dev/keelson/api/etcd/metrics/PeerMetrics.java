@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.metrics;
 
 import dev.keelson.base.meter.Histogram;
-import dev.keelson.raft.PeerFigures;
+import dev.keelson.raft.PeerStats;
 import dev.keelson.raft.Replica;
 import dev.keelson.serving.metrics.Family;
 import dev.keelson.serving.metrics.Sample;
@@ -24,21 +24,21 @@ public final class PeerMetrics {
   public List<Family> families() {
     return List.of(
         counter("etcd_network_peer_sent_bytes_total", "The total number of bytes sent to peers.",
-            TO, PeerFigures::sentBytes),
+            TO, PeerStats::sentBytes),
         counter("etcd_network_peer_received_bytes_total", "The total number of bytes received from peers.",
-            FROM, PeerFigures::receivedBytes),
+            FROM, PeerStats::receivedBytes),
         counter("etcd_network_peer_sent_failures_total", "The total number of send failures from peers.",
-            TO, PeerFigures::sendFailures),
+            TO, PeerStats::sendFailures),
         Family.histograms("etcd_network_peer_round_trip_time_seconds", "Round-Trip-Time histogram between peers",
             () -> {
               var roundTrips = new LinkedHashMap<Map<String, String>, Histogram>();
-              replica.peers().forEach((id, figures) -> roundTrips.put(label(TO, id), figures.roundTrips()));
+              replica.peerStats().forEach((id, stats) -> roundTrips.put(label(TO, id), stats.roundTrips()));
               return roundTrips;
             }));
   }
 
-  private Family counter(String name, String help, String label, ToDoubleFunction<PeerFigures> value) {
-    return new Family(name, Family.Kind.COUNTER, help, () -> replica.peers().entrySet().stream()
+  private Family counter(String name, String help, String label, ToDoubleFunction<PeerStats> value) {
+    return new Family(name, Family.Kind.COUNTER, help, () -> replica.peerStats().entrySet().stream()
         .map(peer -> Sample.of(label(label, peer.getKey()), value.applyAsDouble(peer.getValue())))
         .toList());
   }

@@ -39,7 +39,7 @@ public final class WorkMetrics {
 
   public void applied(Command command, Reply reply) {
     switch (reply) {
-      case Reply.Put _, Reply.DeleteRange _, Reply.Range _, Reply.Txn _ -> read(reply);
+      case Reply.Put _, Reply.DeleteRange _, Reply.Range _, Reply.Txn _ -> countReply(reply);
       case Reply.LeaseGranted lease -> {
         granted.increment();
         leaseTtls.add(TimeUnit.SECONDS.toNanos(lease.ttlSeconds()));
@@ -50,13 +50,13 @@ public final class WorkMetrics {
   }
 
   /** Counts the operations of a reply. Also called directly for read-only transactions. */
-  public void read(Reply reply) {
-    if (operations(reply) > 1) {
+  public void countReply(Reply reply) {
+    if (countOperations(reply) > 1) {
       transactions.increment();
     }
   }
 
-  public void ranged() {
+  public void countRange() {
     ranges.increment();
   }
 
@@ -89,18 +89,18 @@ public final class WorkMetrics {
             "Bucketed histogram of lease TTLs.", leaseTtls::histogram));
   }
 
-  private int operations(Reply reply) {
+  private int countOperations(Reply reply) {
     return switch (reply) {
-      case Reply.Put _ -> one(puts);
-      case Reply.DeleteRange _ -> one(deletes);
-      case Reply.Range _ -> one(ranges);
-      case Reply.Txn txn -> txn.replies().stream().mapToInt(this::operations).sum();
+      case Reply.Put _ -> countOne(puts);
+      case Reply.DeleteRange _ -> countOne(deletes);
+      case Reply.Range _ -> countOne(ranges);
+      case Reply.Txn txn -> txn.replies().stream().mapToInt(this::countOperations).sum();
       case Reply.LeaseGranted _, Reply.Alarms _, Reply.Members _, Reply.Done _, Reply.Tree _, Reply.Refused _ -> 0;
     };
   }
 
-  private static int one(LongAdder of) {
-    of.increment();
+  private static int countOne(LongAdder counter) {
+    counter.increment();
     return 1;
   }
 }

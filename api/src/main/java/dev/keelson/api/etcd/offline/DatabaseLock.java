@@ -29,11 +29,11 @@ final class DatabaseLock implements AutoCloseable {
    *
    * @param timeout zero waits indefinitely
    */
-  static DatabaseLock take(Path file, Duration timeout) throws IOException {
+  static DatabaseLock acquire(Path file, Duration timeout) throws IOException {
     var wait = (timeout.isZero() ? Wait.forever() : Wait.atMost(timeout)).every(RETRY_INTERVAL);
     try {
       // Each attempt opens the file anew, because the holder may replace it.
-      return wait.<DatabaseLock, IOException>untilPresent(() -> tryTake(file))
+      return wait.<DatabaseLock, IOException>untilPresent(() -> tryAcquire(file))
           .orElseThrow(() -> new IOException(file + " is in use by a running etcd; stop it first"));
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
@@ -41,7 +41,7 @@ final class DatabaseLock implements AutoCloseable {
     }
   }
 
-  private static Optional<DatabaseLock> tryTake(Path file) throws IOException {
+  private static Optional<DatabaseLock> tryAcquire(Path file) throws IOException {
     int descriptor;
     try (Arena arena = Arena.ofConfined()) {
       descriptor = call("open", List.of(ValueLayout.ADDRESS, ValueLayout.JAVA_INT),
@@ -59,14 +59,14 @@ final class DatabaseLock implements AutoCloseable {
   }
 
   @SuppressWarnings("restricted") // the launcher allows it
-  private static int call(String name, List<MemoryLayout> shape, Object... words) {
+  private static int call(String name, List<MemoryLayout> layouts, Object... arguments) {
     var linker = Linker.nativeLinker();
     try {
       return (int) linker.downcallHandle(linker.defaultLookup().findOrThrow(name),
-          FunctionDescriptor.of(ValueLayout.JAVA_INT, shape.toArray(MemoryLayout[]::new)),
-          Linker.Option.firstVariadicArg(shape.size())).invokeWithArguments(words);
-    } catch (Throwable elsewhere) { // whatever a method handle throws
-      throw new IllegalStateException("this system does not support file locking with " + name, elsewhere);
+          FunctionDescriptor.of(ValueLayout.JAVA_INT, layouts.toArray(MemoryLayout[]::new)),
+          Linker.Option.firstVariadicArg(layouts.size())).invokeWithArguments(arguments);
+    } catch (Throwable unsupported) { // whatever a method handle throws
+      throw new IllegalStateException("this system does not support file locking with " + name, unsupported);
     }
   }
 

@@ -42,7 +42,7 @@ public record EtcdWal(Path directory) {
     }
     long applied = consistentIndex(database);
     for (Path segment : segments.reversed()) {
-      if (has(segment, (_, entry) -> entry.index() > applied && isChange(entry))) {
+      if (anyEntryMatches(segment, (_, entry) -> entry.index() > applied && isChange(entry))) {
         throw new IOException("the etcd that wrote " + database + " was not stopped cleanly: its log has changes after"
             + " entry " + applied + ", which may be acknowledged and missing in that database; start that etcd once,"
             + " stop it with SIGTERM when it is ready, and try again; or remove " + directory
@@ -57,7 +57,7 @@ public record EtcdWal(Path directory) {
   /** Whether clients have written v2 keys, as far as this log and the snapshots of the v2 tree reach back. */
   public boolean hasV2Keys(Path snapshots) throws IOException {
     for (Path segment : segments()) {
-      if (has(segment, (_, entry) -> entry.request().getField(V2_PATH).getLengthDelimitedList().stream()
+      if (anyEntryMatches(segment, (_, entry) -> entry.request().getField(V2_PATH).getLengthDelimitedList().stream()
           .anyMatch(path -> path.startsWith(ByteString.copyFromUtf8(V2_KEYS))))) {
         return true;
       }
@@ -89,7 +89,7 @@ public record EtcdWal(Path directory) {
    */
   private boolean wasClosed(Path last) throws IOException {
     return Files.notExists(directory.resolve("0.tmp"))
-        && (Files.notExists(directory.resolve("1.tmp")) || has(last, EtcdWal::isStart));
+        && (Files.notExists(directory.resolve("1.tmp")) || anyEntryMatches(last, EtcdWal::isStart));
   }
 
   /** A member publishes its attributes in the v2 tree at each start. */
@@ -103,7 +103,7 @@ public record EtcdWal(Path directory) {
   }
 
   /** {@code wanted} is called with the member ID and each entry. */
-  private static boolean has(Path segment, BiPredicate<Long, WalReader.Entry> wanted) throws IOException {
+  private static boolean anyEntryMatches(Path segment, BiPredicate<Long, WalReader.Entry> wanted) throws IOException {
     try (var reader = new WalReader(segment)) {
       for (var entry = reader.next(); entry.isPresent(); entry = reader.next()) {
         if (wanted.test(reader.memberId(), entry.get())) {

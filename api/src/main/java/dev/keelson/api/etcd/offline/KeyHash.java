@@ -22,7 +22,7 @@ public record KeyHash(int hash, long revision, long compactedTo) {
   public static KeyHash of(Path file, long wanted) throws IOException {
     try (BoltReader database = BoltReader.open(file)) {
       long compactedTo = compactedTo(database);
-      long newest = newest(database, compactedTo);
+      long newest = newestRevision(database, compactedTo);
       if (wanted > 0 && wanted < compactedTo) {
         throw new IOException("mvcc: required revision has been compacted");
       }
@@ -35,13 +35,13 @@ public record KeyHash(int hash, long revision, long compactedTo) {
   }
 
   /** Returns the revision at which a member would start from this database. Reads all rows. */
-  static long newest(Path file) throws IOException {
+  static long newestRevision(Path file) throws IOException {
     try (BoltReader database = BoltReader.open(file)) {
-      return newest(database, compactedTo(database));
+      return newestRevision(database, compactedTo(database));
     }
   }
 
-  private static long newest(BoltReader database, long compactedTo) throws IOException {
+  private static long newestRevision(BoltReader database, long compactedTo) throws IOException {
     long[] newest = {Math.max(1, compactedTo)};
     database.read(KeyRow.BUCKET, (name, _) -> newest[0] = Math.max(newest[0], KeyRow.of(name).revision()));
     return newest[0];
@@ -59,14 +59,14 @@ public record KeyHash(int hash, long revision, long compactedTo) {
 
   /** Up to the compacted revision, only versions that were still current are hashed. */
   private static int sum(BoltReader database, long revision, long compactedTo) throws IOException {
-    Set<KeyRow> kept = kept(database, revision);
+    Set<KeyRow> kept = liveRows(database, revision);
     var sum = new CRC32C();
     sum.update(KeyRow.BUCKET.getBytes(StandardCharsets.UTF_8));
     database.read(KeyRow.BUCKET, (key, value) -> {
       KeyRow row = KeyRow.of(key);
-      boolean gone = row.revision() <= compactedTo && !kept.isEmpty() && !kept.contains(row);
-      boolean endedThere = row.revision() == compactedTo && row.ends();
-      if (row.revision() <= revision && !gone && !endedThere) {
+      boolean compactedAway = row.revision() <= compactedTo && !kept.isEmpty() && !kept.contains(row);
+      boolean tombstoneAtCompaction = row.revision() == compactedTo && row.ends();
+      if (row.revision() <= revision && !compactedAway && !tombstoneAtCompaction) {
         sum.update(key.array());
         sum.update(value.array());
       }
@@ -74,7 +74,7 @@ public record KeyHash(int hash, long revision, long compactedTo) {
     return (int) sum.getValue();
   }
 
-  private static Set<KeyRow> kept(BoltReader database, long revision) throws IOException {
+  private static Set<KeyRow> liveRows(BoltReader database, long revision) throws IOException {
     Map<Bytes, KeyRow> last = new HashMap<>();
     database.read(KeyRow.BUCKET, (key, value) -> {
       KeyRow row = KeyRow.of(key);

@@ -15,12 +15,12 @@ public record KeyRow(long revision, long sub, boolean ends) {
   public static final String BUCKET = "key";
 
   private static final int SUB_AT = Long.BYTES + 1;
-  private static final int MARKED_BYTES = 2 * Long.BYTES + 2;
+  private static final int TOMBSTONE_BYTES = 2 * Long.BYTES + 2;
 
   /** Parses a row's key, or a revision that etcd stores in the same form. */
   public static KeyRow of(Bytes name) {
     ByteBuffer number = ByteBuffer.wrap(name.array());
-    return new KeyRow(number.getLong(), number.getLong(SUB_AT), name.size() == MARKED_BYTES);
+    return new KeyRow(number.getLong(), number.getLong(SUB_AT), name.size() == TOMBSTONE_BYTES);
   }
 
   /** Returns the client's key from a row's value. */

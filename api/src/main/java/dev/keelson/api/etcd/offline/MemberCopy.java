@@ -50,7 +50,7 @@ public record MemberCopy(Path dataDirectory, Optional<Path> log) {
     try {
       var member = DataDirectory.unlocked(dataDirectory);
       var applied = applied(member);
-      new Copy(scratch, Optional.empty()).of(dataDirectory, log);
+      new DataDirectoryCopy(scratch, Optional.empty()).copyFrom(dataDirectory, log);
       return replay(StoppedMember.identity(member), scratch, applied);
     } catch (DirectoryException | IOException | RuntimeException failed) {
       StoreDirectory.delete(scratch);

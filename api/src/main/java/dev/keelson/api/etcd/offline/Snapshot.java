@@ -30,13 +30,13 @@ public record Snapshot(Path file) {
    * members of a new cluster can use the same snapshot.
    *
    * @param member the new member and its cluster
-   * @param checked whether the snapshot must have a valid SHA-256
+   * @param verifiesHash whether the snapshot must have a valid SHA-256
    * @param bump added to the revision, so that clients that have seen later revisions see none twice
    */
-  public void restore(Path dataDirectory, Bootstrap member, boolean checked, long bump)
+  public void restore(Path dataDirectory, Bootstrap member, boolean verifiesHash, long bump)
       throws IOException, DirectoryException {
-    if (checked) {
-      requireSum();
+    if (verifiesHash) {
+      verifyChecksum();
     }
     var identity = member.identity();
     if (Files.isDirectory(dataDirectory)) {
@@ -46,45 +46,45 @@ public record Snapshot(Path file) {
         }
       }
     }
-    long revision = KeyHash.newest(file); // rejects a broken file before anything is created
+    long revision = KeyHash.newestRevision(file); // rejects a broken file before anything is created
     try (DataDirectory directory = DataDirectory.open(dataDirectory)) {
       Path database = directory.path().resolve("snap").resolve("db");
       PrivateFiles.create(directory.path().resolve("snap"));
-      new Rewrite(Set.of("members", "members_removed"), bump == 0 ? Map.of() : raised(revision + bump))
+      new DatabaseRewrite(Set.of("members", "members_removed"), bump == 0 ? Map.of() : compactionRows(revision + bump))
           .copy(file, database);
       FileSync.sync(directory.path().resolve("snap")); // with only an identity, the member would start empty
-      directory.remember(identity);
+      directory.writeIdentity(identity);
     }
   }
 
   /** The skipped revisions have no events, so they are marked as compacted. */
-  private static Map<String, Optional<Bytes>> raised(long revision) {
+  private static Map<String, Optional<Bytes>> compactionRows(long revision) {
     var row = Optional.of(Bytes.wrap(
         ByteBuffer.allocate(2 * Long.BYTES + 1).putLong(revision).put((byte) '_').putLong(0).array()));
     return Map.of("finishedCompactRev", row, "scheduledCompactRev", row);
   }
 
-  private void requireSum() throws IOException {
+  private void verifyChecksum() throws IOException {
     long size = Files.size(file);
     if (size % SECTOR_BYTES != SUM_BYTES) {
       throw new IOException("snapshot missing hash but --skip-hash-check=false");
     }
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file), READ_BYTES)) {
       MessageDigest sum = Sha256.newDigest();
-      byte[] piece = new byte[SECTOR_BYTES];
+      byte[] buffer = new byte[SECTOR_BYTES];
       for (long left = size - SUM_BYTES; left > 0; left -= SECTOR_BYTES) {
-        sum.update(piece, 0, in.readNBytes(piece, 0, SECTOR_BYTES));
+        sum.update(buffer, 0, in.readNBytes(buffer, 0, SECTOR_BYTES));
       }
       byte[] expected = in.readNBytes(SUM_BYTES);
       byte[] found = sum.digest();
       if (!Arrays.equals(expected, found)) {
-        throw new IOException("expected sha256 " + numbers(expected) + ", got " + numbers(found));
+        throw new IOException("expected sha256 " + formatBytes(expected) + ", got " + formatBytes(found));
       }
     }
   }
 
   /** Formats bytes as Go does. */
-  private static String numbers(byte[] octets) {
+  private static String formatBytes(byte[] octets) {
     var text = new StringBuilder("[");
     for (byte octet : octets) {
       text.append(text.length() == 1 ? "" : " ").append(octet & 0xff);

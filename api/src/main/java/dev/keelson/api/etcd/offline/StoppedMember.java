@@ -8,7 +8,7 @@ import dev.keelson.api.etcd.member.Identity;
 import dev.keelson.raft.disk.AppliedMark;
 import dev.keelson.raft.ratis.OfflineLog;
 import dev.keelson.store.CommitListener;
-import dev.keelson.store.HashAnswer;
+import dev.keelson.store.HashOutcome;
 import dev.keelson.store.Store;
 import dev.keelson.store.StoreSettings;
 import dev.keelson.store.View;
@@ -27,7 +27,7 @@ import java.util.Set;
 /** Offline operations on the data directory of a stopped Keelson or etcd member. */
 public record StoppedMember(Path dataDirectory) {
   static final Path DATABASE = Path.of("member", "snap", "db");
-  private static final CommitListener NOBODY = new CommitListener() {
+  private static final CommitListener NO_OP = new CommitListener() {
     @Override
     public void committed(List<Commit> commits) {}
 
@@ -44,13 +44,13 @@ public record StoppedMember(Path dataDirectory) {
    * @param lockTimeout how long to wait for a running etcd to exit; zero waits indefinitely
    */
   public void defragment(Duration lockTimeout) throws IOException, DirectoryException {
-    if (isOurs()) {
+    if (hasKeelsonStore()) {
       try (DataDirectory directory = DataDirectory.open(dataDirectory);
           Store store = open(directory)) {
         store.compactFiles();
       }
     } else {
-      Rewrite.NOTHING.inPlace(database(), lockTimeout);
+      DatabaseRewrite.NO_CHANGES.inPlace(database(), lockTimeout);
     }
   }
 
@@ -61,19 +61,19 @@ public record StoppedMember(Path dataDirectory) {
    * @param log the member's {@code --wal-dir}
    */
   public KeyHash hash(long revision, Optional<Path> log) throws IOException, DirectoryException {
-    if (!isOurs()) {
+    if (!hasKeelsonStore()) {
       new EtcdWal(log.orElse(dataDirectory.resolve("member").resolve("wal"))).requireAppliedTo(database());
       return KeyHash.of(database(), revision);
     }
     try (DataDirectory directory = DataDirectory.open(dataDirectory);
-        Store store = openWhole(directory, log);
+        Store store = openAndReplay(directory, log);
         View view = store.view()) {
-      if (view.revision() == 1 && directory.etcdDatabase().isPresent() && KeyHash.newest(database()) > 1) {
+      if (view.revision() == 1 && directory.etcdDatabase().isPresent() && KeyHash.newestRevision(database()) > 1) {
         throw new IOException("the keys of " + database() + " are not imported yet: start this member first");
       }
       return switch (view.hash(revision)) {
-        case HashAnswer.Hash hash -> new KeyHash(hash.crc32c(), hash.revision(), hash.compactedTo());
-        case HashAnswer.Refused(var refusal) -> throw new IOException(Errors.of(refusal).text());
+        case HashOutcome.Hash hash -> new KeyHash(hash.crc32c(), hash.revision(), hash.compactedTo());
+        case HashOutcome.Refused(var refusal) -> throw new IOException(Errors.of(refusal).text());
       };
     }
   }
@@ -99,22 +99,22 @@ public record StoppedMember(Path dataDirectory) {
 
   /** Sets the storage version of an etcd database. {@code version} must be empty for releases before 3.6. */
   public void migrate(Optional<String> version, Duration lockTimeout) throws IOException {
-    new Rewrite(Set.of(), Map.of("storageVersion",
+    new DatabaseRewrite(Set.of(), Map.of("storageVersion",
         version.map(text -> Bytes.wrap(text.getBytes(StandardCharsets.UTF_8))))).inPlace(database(), lockTimeout);
   }
 
   /** Whether the directory has a Keelson store. Otherwise, etcd's files are used. */
-  public boolean isOurs() {
+  public boolean hasKeelsonStore() {
     return Files.exists(dataDirectory.resolve("member").resolve("store").resolve("live"));
   }
 
   /** Opens the store as it was last flushed. */
   static Store open(DataDirectory directory) throws IOException {
-    return Store.open(directory.store(), StoreSettings.DEFAULT, NOBODY);
+    return Store.open(directory.store(), StoreSettings.DEFAULT, NO_OP);
   }
 
   /** Opens the store and replays the log. Throws if acknowledged writes may still be missing. */
-  static Store openWhole(DataDirectory directory, Optional<Path> log) throws IOException, DirectoryException {
+  static Store openAndReplay(DataDirectory directory, Optional<Path> log) throws IOException, DirectoryException {
     Identity member = identity(directory);
     Store store = open(directory);
     try {
@@ -138,7 +138,7 @@ public record StoppedMember(Path dataDirectory) {
    */
   public static void refuseImported(Path file) throws IOException {
     Path real = Files.exists(file) ? file.toRealPath() : file;
-    if (real.endsWith(DATABASE) && new StoppedMember(real.resolve("../../..").normalize()).isOurs()) {
+    if (real.endsWith(DATABASE) && new StoppedMember(real.resolve("../../..").normalize()).hasKeelsonStore()) {
       throw new IOException(file + " is only the database that this member started from, and has none of its later"
           + " writes: use keelson-etcdctl snapshot save, or keelson-etcdutl backup or hashkv with the data directory");
     }

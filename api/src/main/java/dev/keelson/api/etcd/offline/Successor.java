@@ -5,7 +5,7 @@ import dev.keelson.api.etcd.member.DataDirectory;
 import dev.keelson.api.etcd.member.DirectoryException;
 import dev.keelson.raft.disk.SupersededMembers;
 import dev.keelson.raft.ratis.OfflineLog;
-import dev.keelson.store.RangeAnswer;
+import dev.keelson.store.RangeOutcome;
 import dev.keelson.store.RevisionBump;
 import dev.keelson.store.Store;
 import dev.keelson.store.command.Command;
@@ -31,7 +31,7 @@ import java.util.Set;
 
 /**
  * A data directory in which the state of a lost cluster becomes the only member of a new one. The state comes from
- * {@link #copyFrom}, or is written to {@link #store}; then {@link #found} completes the member.
+ * {@link #copyFrom}, or is written to {@link #store}; then {@link #bootstrap} completes the member.
  *
  * <p>The state keeps its log position, and the new log begins after it. So members that join later cannot start from
  * an empty log, and fetch the state.
@@ -50,7 +50,7 @@ public record Successor(Path dataDirectory) {
    * @param log its {@code --wal-dir}
    */
   public void copyFrom(Path source, Optional<Path> log) throws IOException, DirectoryException {
-    new Copy(dataDirectory, Optional.empty()).of(source, log);
+    new DataDirectoryCopy(dataDirectory, Optional.empty()).copyFrom(source, log);
     try (var directory = DataDirectory.open(dataDirectory); var store = StoppedMember.open(directory)) {
       var copy = StoppedMember.identity(directory);
       new OfflineLog(directory.log(), copy.clusterId()).replayAll(store, copy.memberId());
@@ -68,8 +68,8 @@ public record Successor(Path dataDirectory) {
 
   public Optional<byte[]> get(String key) throws IOException {
     try (var store = open(); var view = store.view()) {
-      var answer = view.range(RangeQuery.all(KeyRange.single(Bytes.utf8(key))), Long.MAX_VALUE);
-      return answer instanceof RangeAnswer.Held(var result)
+      var range = view.range(RangeQuery.all(KeyRange.single(Bytes.utf8(key))), Long.MAX_VALUE);
+      return range instanceof RangeOutcome.Held(var result)
           ? result.kvs().stream().findFirst().map(kv -> kv.value().array()) : Optional.empty();
     }
   }
@@ -81,9 +81,9 @@ public record Successor(Path dataDirectory) {
    * @param replaced the data directory of the member whose place this one takes; it need not exist
    * @return the first revision of the new cluster
    */
-  public long found(List<String> peerUrls, List<String> obsolete, Path replaced, Instant now)
+  public long bootstrap(List<String> peerUrls, List<String> obsolete, Path replaced, Instant now)
       throws IOException, DirectoryException {
-    var superseded = new HashSet<>(knownTo(replaced));
+    var superseded = new HashSet<>(knownMemberIds(replaced));
     long last;
     try (var store = open()) {
       var commands = new ArrayList<Command>();
@@ -104,9 +104,9 @@ public record Successor(Path dataDirectory) {
     RevisionBump.to(first, store());
     try (var directory = DataDirectory.open(dataDirectory)) {
       new SupersededMembers(directory.path()).write(superseded);
-      directory.setLeavingOthers(true); // lets the first start create a log for the state
+      directory.setForcingNewCluster(true); // lets the first start create a log for the state
       var token = Long.toHexString(new SecureRandom().nextLong());
-      directory.remember(new Bootstrap("", peerUrls, Map.of(), token).alone().identity());
+      directory.writeIdentity(new Bootstrap("", peerUrls, Map.of(), token).alone().identity());
     }
     return first;
   }
@@ -121,7 +121,7 @@ public record Successor(Path dataDirectory) {
   }
 
   /** Returns the IDs of a directory's member and of the members that it has superseded. */
-  private static Set<Long> knownTo(Path dataDirectory) throws IOException {
+  private static Set<Long> knownMemberIds(Path dataDirectory) throws IOException {
     var directory = DataDirectory.unlocked(dataDirectory);
     var ids = new HashSet<>(new SupersededMembers(directory.path()).read());
     try {
@@ -132,14 +132,14 @@ public record Successor(Path dataDirectory) {
     return ids;
   }
 
-  /** Whether {@link #found} has created the member. */
-  public boolean isFounded() throws IOException {
+  /** Whether {@link #bootstrap} has created the member. */
+  public boolean isBootstrapped() throws IOException {
     return !new SupersededMembers(DataDirectory.unlocked(dataDirectory).path()).read().isEmpty();
   }
 
-  /** Whether {@link #found} has created the member, and it has not completed a start since. */
+  /** Whether {@link #bootstrap} has created the member, and it has not completed a start since. */
   public boolean awaitsStart() throws IOException {
-    return isFounded() && DataDirectory.unlocked(dataDirectory).isLeavingOthers();
+    return isBootstrapped() && DataDirectory.unlocked(dataDirectory).isForcingNewCluster();
   }
 
   private static KeyRange withPrefix(String prefix) {

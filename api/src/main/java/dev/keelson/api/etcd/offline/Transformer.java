@@ -26,14 +26,14 @@ record Transformer(String program) {
 
   @FunctionalInterface
   interface Nodes {
-    void giveTo(V2Migration.NodeConsumer consumer) throws IOException;
+    void forEach(V2Migration.NodeConsumer consumer) throws IOException;
   }
 
   void run(Nodes nodes, KeyDatabase database) throws IOException {
     Process process = new ProcessBuilder(program).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     var feeding = new FutureTask<>(() -> {
       try (OutputStream in = process.getOutputStream()) {
-        nodes.giveTo(node -> in.write(json(node)));
+        nodes.forEach(node -> in.write(json(node)));
       }
       return true;
     });

@@ -30,18 +30,18 @@ public record V2Migration(
   /** Receives a node of the v2 tree, without its children. */
   @FunctionalInterface
   interface NodeConsumer {
-    void take(TreeNode node) throws IOException;
+    void accept(TreeNode node) throws IOException;
   }
 
   /** Returns false if there are no v2 keys. */
   public boolean run() throws IOException, DirectoryException {
-    if (!new StoppedMember(dataDirectory).isOurs()) {
+    if (!new StoppedMember(dataDirectory).hasKeelsonStore()) {
       throw new IOException(Files.exists(dataDirectory.resolve("member").resolve("wal"))
           ? dataDirectory + " was written by etcd: migrate it with etcd's own etcdctl, then start Keelson on it"
           : dataDirectory + " is not an initialized data directory");
     }
     try (DataDirectory directory = DataDirectory.open(dataDirectory);
-        Store store = StoppedMember.openWhole(directory, log)) {
+        Store store = StoppedMember.openAndReplay(directory, log)) {
       if (isEmpty(store)) {
         return false;
       }
@@ -77,7 +77,7 @@ public record V2Migration(
   private void walk(Store store, NodeConsumer nodes) throws IOException {
     visit(store, node -> {
       if (withTtl || node.lifetime().isPermanent()) {
-        nodes.take(node);
+        nodes.accept(node);
       }
     });
   }
@@ -85,12 +85,12 @@ public record V2Migration(
   /** Directories come before their content. Hidden nodes are left out, as in etcd. */
   private void visit(Store store, NodeConsumer nodes) throws IOException {
     switch (store.tree().get(TreePath.key("/"), true, nowNanos, 0)) {
-      case TreeReply.Happened(long _, var event) -> visit(event.node(), nodes);
+      case TreeReply.Succeeded(long _, var event) -> visit(event.node(), nodes);
       case TreeReply.Listed(long _, var cursor) -> {
         try (cursor) {
           for (var part = cursor.next(); part.isPresent(); part = cursor.next()) {
-            if (!(part.get() instanceof TreePart.Closes)) {
-              nodes.take(part.get().node());
+            if (!(part.get() instanceof TreePart.DirectoryEnd)) {
+              nodes.accept(part.get().node());
             }
           }
         }
@@ -100,7 +100,7 @@ public record V2Migration(
   }
 
   private static void visit(TreeNode node, NodeConsumer nodes) throws IOException {
-    nodes.take(node);
+    nodes.accept(node);
     for (TreeNode child : node.nodes()) {
       visit(child, nodes);
     }

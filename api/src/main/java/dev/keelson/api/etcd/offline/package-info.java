@@ -1,7 +1,7 @@
 /**
  * Reads, hashes, copies and migrates the data of stopped Keelson and etcd members, for {@code etcdutl}.
  *
- * <p>Start at {@link dev.keelson.api.etcd.offline.Database} for a file of etcd, and at
+ * <p>Start at {@link dev.keelson.api.etcd.offline.EtcdDatabase} for a file of etcd, and at
  * {@link dev.keelson.api.etcd.offline.StoppedMember} for a data directory. Nothing is kept between calls. The caller's
  * thread owns everything.
  *

@@ -1,13 +1,13 @@
 package dev.keelson.api.etcd.ops;
 
-import dev.keelson.api.etcd.page.Page;
-import dev.keelson.api.etcd.page.Texts;
+import dev.keelson.api.etcd.page.HttpEndpoint;
+import dev.keelson.api.etcd.page.TextResponses;
 import dev.keelson.raft.Replica;
 import dev.keelson.serving.http.HttpCall;
 import java.util.function.LongSupplier;
 
 /** {@code /debug/vars}: the variables of Go's expvar page that exist here too. */
-final class DebugVars implements Page {
+final class DebugVars implements HttpEndpoint {
   private final Replica replica;
   private final long memberId;
   private final LongSupplier fileDescriptorLimit;
@@ -19,7 +19,7 @@ final class DebugVars implements Page {
   }
 
   @Override
-  public void answer(HttpCall call) {
+  public void serve(HttpCall call) {
     var raft = replica.status();
     var state = raft.leads() ? "StateLeader" : "StateFollower";
     var body = """
@@ -30,6 +30,6 @@ final class DebugVars implements Page {
         """.formatted(
             fileDescriptorLimit.getAsLong(), memberId, raft.term(), raft.commitIndex(), raft.leaderId(), state,
             raft.appliedIndex());
-    call.respond(200, "application/json; charset=utf-8", Texts.bytes(body));
+    call.respond(200, "application/json; charset=utf-8", TextResponses.bytes(body));
   }
 }

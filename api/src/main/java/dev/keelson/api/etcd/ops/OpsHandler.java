@@ -4,9 +4,9 @@ import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.cluster.ClusterVersion;
 import dev.keelson.api.etcd.metrics.HealthMetrics;
 import dev.keelson.api.etcd.page.BrowserRules;
-import dev.keelson.api.etcd.page.Page;
-import dev.keelson.api.etcd.page.Texts;
-import dev.keelson.api.etcd.page.TidyPaths;
+import dev.keelson.api.etcd.page.CleanPathRedirect;
+import dev.keelson.api.etcd.page.HttpEndpoint;
+import dev.keelson.api.etcd.page.TextResponses;
 import dev.keelson.serving.http.HttpCall;
 import dev.keelson.serving.http.HttpHandler;
 import dev.keelson.serving.metrics.Registry;
@@ -17,25 +17,26 @@ import java.util.concurrent.CompletableFuture;
 
 /** Routes a request by its path, or responds with Go's 404. */
 final class OpsHandler implements HttpHandler {
-  private final Map<String, Page> pages;
+  private final Map<String, HttpEndpoint> endpoints;
   private final Map<String, HttpHandler> apis;
 
-  private OpsHandler(Map<String, Page> pages, Map<String, HttpHandler> apis) {
-    this.pages = pages;
+  private OpsHandler(Map<String, HttpEndpoint> endpoints, Map<String, HttpHandler> apis) {
+    this.endpoints = endpoints;
     this.apis = apis;
   }
 
   static HttpHandler forClients(
-      Checks checks, HealthMetrics health, Registry registry, Backend backend, ClusterVersion version,
+      HealthChecks checks, HealthMetrics health, Registry registry, Backend backend, ClusterVersion version,
       Map<String, HttpHandler> apis, BrowserRules web) {
-    var pages = monitoring(checks, health, registry);
-    pages.put("/version", Texts.getOnly(call -> version(call, version.page())));
-    pages.put("/debug/vars", new DebugVars(backend.replica(), backend.headers().memberId(), FileDescriptors::limit));
-    return web.guarding(new TidyPaths(new OpsHandler(pages, apis)));
+    var endpoints = monitoring(checks, health, registry);
+    endpoints.put("/version", TextResponses.getOnly(call -> version(call, version.versionJson())));
+    endpoints.put("/debug/vars",
+        new DebugVars(backend.replica(), backend.headers().memberId(), FileDescriptors::limit));
+    return web.wrap(new CleanPathRedirect(new OpsHandler(endpoints, apis)));
   }
 
   /** Returns the handler for {@code --listen-metrics-urls}. */
-  static HttpHandler forMonitoring(Checks checks, HealthMetrics health, Registry registry) {
+  static HttpHandler forMonitoring(HealthChecks checks, HealthMetrics health, Registry registry) {
     return new OpsHandler(monitoring(checks, health, registry), Map.of());
   }
 
@@ -48,23 +49,23 @@ final class OpsHandler implements HttpHandler {
         return;
       }
     }
-    pages.getOrDefault(call.path(), Texts::notFound).answer(call);
+    endpoints.getOrDefault(call.path(), TextResponses::notFound).serve(call);
   }
 
-  private static Map<String, Page> monitoring(Checks checks, HealthMetrics health, Registry registry) {
-    var pages = new LinkedHashMap<String, Page>();
-    pages.put("/metrics", call -> metrics(call, checks.page(registry)));
-    pages.put("/health", Texts.getOnly(new HealthPage(checks, health)));
-    livez(checks, health).pages().forEach((path, page) -> pages.put(path, Texts.getOnly(page)));
-    readyz(checks, health).pages().forEach((path, page) -> pages.put(path, Texts.getOnly(page)));
-    return pages;
+  private static Map<String, HttpEndpoint> monitoring(HealthChecks checks, HealthMetrics health, Registry registry) {
+    var endpoints = new LinkedHashMap<String, HttpEndpoint>();
+    endpoints.put("/metrics", call -> metrics(call, checks.renderMetrics(registry)));
+    endpoints.put("/health", TextResponses.getOnly(new HealthEndpoint(checks, health)));
+    livez(checks, health).endpoints().forEach((path, page) -> endpoints.put(path, TextResponses.getOnly(page)));
+    readyz(checks, health).endpoints().forEach((path, page) -> endpoints.put(path, TextResponses.getOnly(page)));
+    return endpoints;
   }
 
-  private static Probe livez(Checks checks, HealthMetrics health) {
+  private static Probe livez(HealthChecks checks, HealthMetrics health) {
     return new Probe("livez", Map.of("serializable_read", () -> checks.read(true)), health);
   }
 
-  private static Probe readyz(Checks checks, HealthMetrics health) {
+  private static Probe readyz(HealthChecks checks, HealthMetrics health) {
     var all = new LinkedHashMap<String, Probe.Check>();
     all.put("data_corruption", () -> checks.alarm(Alarm.Kind.CORRUPT));
     all.put("serializable_read", () -> checks.read(true));
@@ -78,7 +79,7 @@ final class OpsHandler implements HttpHandler {
       if (broken == null) {
         call.respond(200, Registry.CONTENT_TYPE, body);
       } else {
-        Texts.error(call, 500, "failed to collect metrics: " + Checks.text(broken));
+        TextResponses.error(call, 500, "failed to collect metrics: " + HealthChecks.text(broken));
       }
       return call;
     });
@@ -87,9 +88,9 @@ final class OpsHandler implements HttpHandler {
   private static void version(HttpCall call, CompletableFuture<String> page) {
     var _ = page.handle((body, broken) -> {
       if (broken == null) {
-        call.respond(200, "application/json", Texts.bytes(body));
+        call.respond(200, "application/json", TextResponses.bytes(body));
       } else {
-        Texts.error(call, 500, "failed to determine the cluster version: " + Checks.text(broken));
+        TextResponses.error(call, 500, "failed to determine the cluster version: " + HealthChecks.text(broken));
       }
       return call;
     });

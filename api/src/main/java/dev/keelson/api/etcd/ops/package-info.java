@@ -1,7 +1,7 @@
 /**
  * The HTTP endpoints for operators and probes: health, version, metrics.
  *
- * <p>Start at {@link dev.keelson.api.etcd.ops.Operations}. They have no state. Checks that need the store or the
+ * <p>Start at {@link dev.keelson.api.etcd.ops.OpsEndpoints}. They have no state. Checks that need the store or the
  * cluster run on other threads, so the event loop never waits.
  *
  * <p>Must not know: Netty, Ratis.

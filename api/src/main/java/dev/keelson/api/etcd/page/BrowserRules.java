@@ -20,25 +20,26 @@ public record BrowserRules(Set<String> origins, Predicate<String> hosts, boolean
   static final String ALL = "*";
 
   /** Matches an IP address or an empty host, which DNS rebinding cannot use. */
-  private static final Pattern NO_NAME = Pattern.compile("[\\d.]*|.*:.*");
+  private static final Pattern IP_OR_EMPTY = Pattern.compile("[\\d.]*|.*:.*");
 
   /** As in etcd: an empty set allows all. */
-  public static BrowserRules open(Set<String> origins, Set<String> hosts) {
+  public static BrowserRules permissive(Set<String> origins, Set<String> hosts) {
     return new BrowserRules(origins.isEmpty() ? Set.of(ALL) : origins,
         name -> hosts.isEmpty() || hosts.contains(ALL) || hosts.contains(name), false);
   }
 
   /** Allows only what is listed, and the server's own names and origin. */
-  public static BrowserRules closed(Set<String> origins, Set<String> hosts, List<String> ownUrls) throws IOException {
+  public static BrowserRules restrictive(Set<String> origins, Set<String> hosts, List<String> ownUrls)
+      throws IOException {
     var names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     names.addAll(hosts);
     names.addAll(List.of("localhost", HostName.read()));
     ownUrls.forEach(url -> names.add(KnownHosts.name(url.replaceFirst(".*://", ""))));
     return new BrowserRules(
-        origins, name -> names.contains(ALL) || names.contains(name) || NO_NAME.matcher(name).matches(), true);
+        origins, name -> names.contains(ALL) || names.contains(name) || IP_OR_EMPTY.matcher(name).matches(), true);
   }
 
-  public HttpHandler guarding(HttpHandler inner) {
+  public HttpHandler wrap(HttpHandler inner) {
     return new KnownHosts(hosts, new Cors(this, inner));
   }
 }

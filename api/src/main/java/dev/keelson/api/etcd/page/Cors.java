@@ -1,10 +1,10 @@
 package dev.keelson.api.etcd.page;
 
 import dev.keelson.serving.http.AcceptedSocket;
-import dev.keelson.serving.http.AnswerStream;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.HttpCall;
 import dev.keelson.serving.http.HttpHandler;
+import dev.keelson.serving.http.ResponseStream;
 import dev.keelson.serving.http.WebSocket;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
@@ -39,12 +39,12 @@ final class Cors implements HttpHandler {
     if (rules.origins().contains(BrowserRules.ALL)) {
       return HEADERS;
     }
-    return call.header("Origin").filter(origin -> rules.origins().contains(origin) || isOwn(origin, call))
+    return call.header("Origin").filter(origin -> rules.origins().contains(origin) || isSameOrigin(origin, call))
         .map(Cors::headers).orElse(List.of());
   }
 
   /** WebSocket libraries send the server's own origin. */
-  private boolean isOwn(String origin, HttpCall call) {
+  private boolean isSameOrigin(String origin, HttpCall call) {
     return rules.refusesOthers() && origin.equals(call.scheme() + "://" + call.header("Host").orElse(""));
   }
 
@@ -53,16 +53,17 @@ final class Cors implements HttpHandler {
     var permission = headers(call);
     if (rules.refusesOthers() && permission.isEmpty() && call.header("Origin").isPresent()) {
       // Browsers send a POST with text/plain without a preflight, so omitting the headers would not stop a write.
-      Texts.error(call, 403, "requests from web pages of other origins are refused; allow this origin with --cors");
+      TextResponses.error(call, 403,
+          "requests from web pages of other origins are refused; allow this origin with --cors");
     } else if (call.method().equals("OPTIONS")) {
       call.respond(200, "", new byte[0], permission);
     } else {
-      inner.handle(new Opened(call, permission));
+      inner.handle(new CorsCall(call, permission));
     }
   }
 
   /** Adds the CORS headers to a call's response. */
-  private record Opened(HttpCall call, List<Header> permission) implements HttpCall {
+  private record CorsCall(HttpCall call, List<Header> permission) implements HttpCall {
     @Override
     public String method() {
       return call.method();
@@ -151,21 +152,21 @@ final class Cors implements HttpHandler {
 
     @Override
     public void respond(int status, String contentType, byte[] body, List<Header> headers) {
-      call.respond(status, "", body, opened(contentType, headers));
+      call.respond(status, "", body, withCorsHeaders(contentType, headers));
     }
 
     @Override
-    public void respondUncounted(int status, String contentType, byte[] body, List<Header> headers) {
-      call.respondUncounted(status, "", body, opened(contentType, headers));
+    public void respondChunked(int status, String contentType, byte[] body, List<Header> headers) {
+      call.respondChunked(status, "", body, withCorsHeaders(contentType, headers));
     }
 
     @Override
-    public AnswerStream begin(int status, String contentType, List<Header> headers) {
-      return call.begin(status, "", opened(contentType, headers));
+    public ResponseStream begin(int status, String contentType, List<Header> headers) {
+      return call.begin(status, "", withCorsHeaders(contentType, headers));
     }
 
     /** Returns the headers in the sorted order of Go's server. */
-    private List<Header> opened(String contentType, List<Header> headers) {
+    private List<Header> withCorsHeaders(String contentType, List<Header> headers) {
       var all = new ArrayList<Header>(permission.size() + 1 + headers.size());
       all.addAll(permission);
       if (!contentType.isEmpty()) {

@@ -26,7 +26,7 @@ final class KnownHosts implements HttpHandler {
     if (call.scheme().equals("https") || names.test(name)) {
       inner.handle(call);
     } else {
-      Texts.error(call, MISDIRECTED, """
+      TextResponses.error(call, MISDIRECTED, """
 
           etcd received your request, but the Host header was unrecognized.
 

@@ -1,7 +1,7 @@
 /**
  * Helpers shared by etcd's HTTP endpoints: error texts, redirects to clean paths, headers for browsers.
  *
- * <p>Start at {@link dev.keelson.api.etcd.page.Texts}. It is stateless, and any thread may call it.
+ * <p>Start at {@link dev.keelson.api.etcd.page.TextResponses}. It is stateless, and any thread may call it.
  *
  * <p>Must not know: what an endpoint serves.
  */

@@ -20,27 +20,27 @@ import org.slf4j.LoggerFactory;
  */
 record CertificateCheck(String domain, String authorities) {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateCheck.class);
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** Connects to each endpoint and drops those without such a certificate. */
-  List<Place> passing(List<Place> places) throws IOException {
+  List<Place> filterVerified(List<Place> endpoints) throws IOException {
     try {
       var context = SSLContext.getInstance("TLS");
       context.init(null, new TrustManager[] {PemFiles.trusting(authorities)}, null);
-      return places.stream().filter(place -> passes(place, context)).toList();
+      return endpoints.stream().filter(endpoint -> passes(endpoint, context)).toList();
     } catch (GeneralSecurityException unusable) {
       throw new IOException(authorities + ": " + unusable.getMessage(), unusable);
     }
   }
 
-  private boolean passes(Place place, SSLContext context) {
-    if (!place.scheme().equals("https")) {
-      LOG.warn("ignoring discovered endpoint {}: it does not use TLS", place.url());
+  private boolean passes(Place endpoint, SSLContext context) {
+    if (!endpoint.scheme().equals("https")) {
+      LOG.warn("ignoring discovered endpoint {}: it does not use TLS", endpoint.url());
       return false;
     }
-    try (var plain = GoDialer.connect(place.host(), place.port(), ANSWER_MAX)) {
-      plain.setSoTimeout((int) ANSWER_MAX.toMillis());
-      try (var socket = (SSLSocket) context.getSocketFactory().createSocket(plain, domain, place.port(), true)) {
+    try (var plain = GoDialer.connect(endpoint.host(), endpoint.port(), TIMEOUT)) {
+      plain.setSoTimeout((int) TIMEOUT.toMillis());
+      try (var socket = (SSLSocket) context.getSocketFactory().createSocket(plain, domain, endpoint.port(), true)) {
         var parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         socket.setSSLParameters(parameters);
@@ -48,7 +48,7 @@ record CertificateCheck(String domain, String authorities) {
         return true;
       }
     } catch (IOException refused) {
-      LOG.warn("ignoring discovered endpoint {}: {}", place.url(), refused.getMessage());
+      LOG.warn("ignoring discovered endpoint {}: {}", endpoint.url(), refused.getMessage());
       return false;
     }
   }

@@ -36,38 +36,38 @@ public final class GatewayCommand {
   private GatewayCommand() {}
 
   /** An invalid command line. The message includes the remedy. */
-  static final class Misused extends Exception {
+  static final class UsageException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private Misused(String text) {
+    private UsageException(String text) {
       super(text);
     }
   }
 
   /** Runs the gateway with the arguments after {@code gateway}. Returns the exit code if it cannot run. */
-  public static int run(List<String> words) throws InterruptedException {
-    if (words.isEmpty() || words.getFirst().equals("help") || words.contains("--help") || words.contains("-h")) {
+  public static int run(List<String> args) throws InterruptedException {
+    if (args.isEmpty() || args.getFirst().equals("help") || args.contains("--help") || args.contains("-h")) {
       System.out.print(HELP);
       return 0;
     }
     try {
-      serve(flags(words));
+      serve(flags(args));
       return 0;
-    } catch (Misused | IOException refused) {
+    } catch (UsageException | IOException refused) {
       System.err.println("etcd gateway: " + refused.getMessage());
       return 1;
     }
   }
 
-  private static void serve(Map<String, String> flags) throws Misused, IOException, InterruptedException {
+  private static void serve(Map<String, String> flags) throws UsageException, IOException, InterruptedException {
     String listen = address(flags.getOrDefault("listen-addr", ""));
     List<String> endpoints = new ArrayList<>();
     for (String endpoint : discovered(flags)) {
       endpoints.add(address(endpoint));
     }
-    var pause = GoDuration.find(flags.getOrDefault("retry-delay", ""))
-        .orElseThrow(() -> new Misused("--retry-delay must be a duration, such as 60s or 1m30s"));
-    var members = new Members(endpoints, pause, SystemTime.CLOCK);
+    var pause = GoDuration.tryParse(flags.getOrDefault("retry-delay", ""))
+        .orElseThrow(() -> new UsageException("--retry-delay must be a duration, such as 60s or 1m30s"));
+    var members = new MemberDialer(endpoints, pause, SystemTime.CLOCK);
     int colon = listen.lastIndexOf(':');
     var address = new InetSocketAddress(listen.substring(0, colon), Integer.parseInt(listen.substring(colon + 1)));
     try (TcpProxy proxy = TcpProxy.open(address, members)) {
@@ -79,30 +79,31 @@ public final class GatewayCommand {
   /** Returns the endpoints in the domain's SRV records if there are any, else those of {@code --endpoints}. */
   private static List<String> discovered(Map<String, String> flags) throws IOException {
     var domain = flags.getOrDefault("discovery-srv", "");
-    var places = List.<Discovery.Place>of();
+    var srvEndpoints = List.<Discovery.Place>of();
     if (!domain.isEmpty()) {
-      places = new Discovery(domain, flags.getOrDefault("discovery-srv-name", "")).clients();
+      srvEndpoints = new Discovery(domain, flags.getOrDefault("discovery-srv-name", "")).clients();
       if (!flags.getOrDefault(INSECURE, "").equals("true")) {
-        places = new CertificateCheck(domain, flags.getOrDefault("trusted-ca-file", "")).passing(places);
+        srvEndpoints = new CertificateCheck(domain, flags.getOrDefault("trusted-ca-file", ""))
+            .filterVerified(srvEndpoints);
       }
     }
-    return places.isEmpty()
+    return srvEndpoints.isEmpty()
         ? List.of(flags.getOrDefault("endpoints", "").split(",", -1))
-        : places.stream().map(Discovery.Place::url).toList();
+        : srvEndpoints.stream().map(Discovery.Place::url).toList();
   }
 
   /** As in etcd, flags may come before and after the verb, and endpoints that are given several times add up. */
-  static Map<String, String> flags(List<String> words) throws Misused {
+  static Map<String, String> flags(List<String> args) throws UsageException {
     var flags = new HashMap<>(Map.of(
         "listen-addr", "127.0.0.1:23790", "endpoints", "", "retry-delay", "60s",
         "discovery-srv", "", "discovery-srv-name", "", "trusted-ca-file", "", INSECURE, "false"));
     var endpoints = new StringJoiner(",").setEmptyValue("127.0.0.1:2379");
     boolean hasVerb = false;
-    for (int i = 0; i < words.size(); i++) {
-      String word = words.get(i);
+    for (int i = 0; i < args.size(); i++) {
+      String word = args.get(i);
       if (!hasVerb && !word.startsWith("-")) {
         if (!word.equals("start")) {
-          throw new Misused("unknown command \"" + word + "\"; use 'etcd gateway start'");
+          throw new UsageException("unknown command \"" + word + "\"; use 'etcd gateway start'");
         }
         hasVerb = true;
         continue;
@@ -110,32 +111,32 @@ public final class GatewayCommand {
       int equals = word.indexOf('=');
       String name = (equals < 0 ? word : word.substring(0, equals)).replaceFirst("^--?", "");
       if (!word.startsWith("-") || !flags.containsKey(name)) {
-        throw new Misused("unknown flag: " + word + "; see 'etcd gateway --help'");
+        throw new UsageException("unknown flag: " + word + "; see 'etcd gateway --help'");
       }
       if (equals < 0 && name.equals(INSECURE)) {
         flags.put(name, "true");
         continue;
       }
-      if (equals < 0 && i + 1 == words.size()) {
-        throw new Misused("flag needs an argument: " + word);
+      if (equals < 0 && i + 1 == args.size()) {
+        throw new UsageException("flag needs an argument: " + word);
       }
-      String value = equals < 0 ? words.get(++i) : word.substring(equals + 1);
+      String value = equals < 0 ? args.get(++i) : word.substring(equals + 1);
       flags.put(name, value);
       if (name.equals("endpoints")) {
         endpoints.add(value);
       }
     }
     if (!hasVerb) {
-      throw new Misused("missing command; use 'etcd gateway start'");
+      throw new UsageException("missing command; use 'etcd gateway start'");
     }
     flags.put("endpoints", endpoints.toString());
     return flags;
   }
 
-  private static String address(String text) throws Misused {
+  private static String address(String text) throws UsageException {
     var address = ADDRESS.matcher(text);
     if (!address.matches()) {
-      throw new Misused("\"" + text + "\" is not a valid address; use HOST:PORT, such as 127.0.0.1:2379");
+      throw new UsageException("\"" + text + "\" is not a valid address; use HOST:PORT, such as 127.0.0.1:2379");
     }
     return address.group(1);
   }

@@ -15,14 +15,14 @@ final class TcpProxy implements AutoCloseable {
   private static final int BACKLOG = 1_024;
 
   private final ServerSocket serverSocket;
-  private final Members members;
+  private final MemberDialer members;
 
-  private TcpProxy(ServerSocket serverSocket, Members members) {
+  private TcpProxy(ServerSocket serverSocket, MemberDialer members) {
     this.serverSocket = serverSocket;
     this.members = members;
   }
 
-  static TcpProxy open(InetSocketAddress address, Members members) throws IOException {
+  static TcpProxy open(InetSocketAddress address, MemberDialer members) throws IOException {
     var serverSocket = new ServerSocket();
     try {
       serverSocket.bind(address, BACKLOG);
@@ -44,10 +44,10 @@ final class TcpProxy implements AutoCloseable {
 
   private void connectBackend(Socket client) {
     members.connect().ifPresent(member -> {
-      Thread answers = Threads.start("gateway-answers", () -> pass(member, client));
-      pass(client, member);
+      Thread responses = Threads.start("gateway-answers", () -> copy(member, client));
+      copy(client, member);
       try {
-        answers.join();
+        responses.join();
       } catch (InterruptedException ended) {
         Thread.currentThread().interrupt();
       }
@@ -55,14 +55,14 @@ final class TcpProxy implements AutoCloseable {
   }
 
   /** Copies one direction until it ends, then closes both sockets. */
-  private static void pass(Socket from, Socket to) {
+  private static void copy(Socket from, Socket to) {
     try {
       from.getInputStream().transferTo(to.getOutputStream());
     } catch (IOException ended) {
       // One of the two sides is gone; the other one is closed below.
     } finally {
-      Members.close(from);
-      Members.close(to);
+      MemberDialer.close(from);
+      MemberDialer.close(to);
     }
   }
 

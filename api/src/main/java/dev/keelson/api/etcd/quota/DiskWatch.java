@@ -85,7 +85,7 @@ public final class DiskWatch {
   }
 
   /** Must be called with each measurement. */
-  public void turn(Space measured) {
+  public void onMeasurement(Space measured) {
     space = measured;
     boolean nowShort = (isShort || isMarked) ? measured.diskFreeBytes() < RESUME_BYTES : Quota.isDiskShort(measured);
     if (nowShort != isShort) {

@@ -91,7 +91,7 @@ public final class SpaceGuard {
   }
 
   /** Whether a quarter of the quota would still be free after a write of that cost. */
-  public boolean hasSpare(long cost) {
+  public boolean hasSpareQuota(long cost) {
     Space now = space.get();
     return !refusesForDisk(now) && fitsQuota(cost + quota.effectiveBytes() / 4, now);
   }

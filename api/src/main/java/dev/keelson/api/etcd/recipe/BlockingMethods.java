@@ -20,7 +20,7 @@ final class BlockingMethods {
   @FunctionalInterface
   interface Work<Q, A> {
     /** Emits one response, or several if the method is a stream. */
-    void run(Client client, Q request, Consumer<A> answers) throws InterruptedException;
+    void run(Client client, Q request, Consumer<A> responses) throws InterruptedException;
   }
 
   private BlockingMethods() {}
@@ -73,7 +73,7 @@ final class BlockingMethods {
     }
 
     /** Blocks until the client of a stream has read enough or has disconnected. */
-    private void send(A answer) {
+    private void send(A response) {
       boolean streams = !call.getMethodDescriptor().getType().serverSendsOneMessage();
       var _ = ready.drainPermits();
       try {
@@ -83,7 +83,7 @@ final class BlockingMethods {
       } catch (InterruptedException cancelled) {
         Thread.currentThread().interrupt();
       }
-      call.sendMessage(answer);
+      call.sendMessage(response);
     }
 
     private void run(Q request) {

@@ -34,29 +34,29 @@ final class Client {
   }
 
   RangeResponse range(RangeRequest request) throws InterruptedException {
-    return ask(KVGrpc.getRangeMethod(), request);
+    return call(KVGrpc.getRangeMethod(), request);
   }
 
   TxnResponse txn(TxnRequest request) throws InterruptedException {
-    return ask(KVGrpc.getTxnMethod(), request);
+    return call(KVGrpc.getTxnMethod(), request);
   }
 
   /** Deletes a key without waiting for the result, when the client has disconnected. */
-  void deleteSoon(ByteString key) {
-    var _ = services.ask(
+  void deleteAsync(ByteString key) {
+    var _ = services.callUnary(
         KVGrpc.getDeleteRangeMethod(), DeleteRangeRequest.newBuilder().setKey(key).build(), headers, attributes);
   }
 
   /** Returns the given lease, or a new one that is not renewed. */
-  long leaseOr(long brought) throws InterruptedException {
-    return brought != 0
-        ? brought
-        : ask(LeaseGrpc.getLeaseGrantMethod(), LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build()).getID();
+  long leaseOrGrant(long lease) throws InterruptedException {
+    return lease != 0
+        ? lease
+        : call(LeaseGrpc.getLeaseGrantMethod(), LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build()).getID();
   }
 
   /** Watches from {@code revision} on; {@code end} is empty for the key alone. */
-  Events events(ByteString key, ByteString end, long revision) {
-    return Events.open(services, headers, attributes, key, end, revision);
+  BlockingWatch watch(ByteString key, ByteString end, long revision) {
+    return BlockingWatch.open(services, headers, attributes, key, end, revision);
   }
 
   /** Returns a comparison of the key's create revision; 0 means absent. */
@@ -73,9 +73,9 @@ final class Client {
     return RequestOp.newBuilder().setRequestRange(range).build();
   }
 
-  <Q, A> A ask(MethodDescriptor<Q, A> method, Q request) throws InterruptedException {
+  <Q, A> A call(MethodDescriptor<Q, A> method, Q request) throws InterruptedException {
     try {
-      return services.ask(method, request, headers, attributes).get();
+      return services.callUnary(method, request, headers, attributes).get();
     } catch (ExecutionException failed) {
       if (failed.getCause() instanceof StatusRuntimeException refused) {
         throw refused;

@@ -38,40 +38,40 @@ public final class ElectionService {
         .build();
   }
 
-  private static void campaign(Client client, CampaignRequest request, Consumer<CampaignResponse> answers)
+  private static void campaign(Client client, CampaignRequest request, Consumer<CampaignResponse> responses)
       throws InterruptedException {
-    long lease = client.leaseOr(request.getLease());
-    var line = WaitingLine.of(request.getName());
-    var key = line.place(lease);
+    long lease = client.leaseOrGrant(request.getLease());
+    var queue = WaitQueue.of(request.getName());
+    var key = queue.keyOf(lease);
     var entered = client.txn(TxnRequest.newBuilder()
         .addCompare(Client.createdAt(key, 0))
         .addSuccess(put(key, request.getValue(), lease))
         .addFailure(Client.get(RangeRequest.newBuilder().setKey(key).build()))
         .build());
-    var place = LeaderKey.newBuilder().setName(request.getName()).setKey(key).setLease(lease);
+    var leaderKey = LeaderKey.newBuilder().setName(request.getName()).setKey(key).setLease(lease);
     try {
       if (entered.getSucceeded()) {
-        place.setRev(entered.getHeader().getRevision());
+        leaderKey.setRev(entered.getHeader().getRevision());
       } else {
-        var stands = entered.getResponses(0).getResponseRange().getKvs(0);
-        place.setRev(stands.getCreateRevision());
-        if (!stands.getValue().equals(request.getValue())) {
-          proclaim(client, place.build(), request.getValue());
+        var existing = entered.getResponses(0).getResponseRange().getKvs(0);
+        leaderKey.setRev(existing.getCreateRevision());
+        if (!existing.getValue().equals(request.getValue())) {
+          proclaim(client, leaderKey.build(), request.getValue());
         }
       }
-      line.waitFor(client, place.getRev());
-    } catch (InterruptedException | RuntimeException leaving) {
-      client.deleteSoon(key);
-      throw leaving;
+      queue.waitFor(client, leaderKey.getRev());
+    } catch (InterruptedException | RuntimeException failed) {
+      client.deleteAsync(key);
+      throw failed;
     }
-    answers.accept(CampaignResponse.newBuilder().setHeader(entered.getHeader()).setLeader(place).build());
+    responses.accept(CampaignResponse.newBuilder().setHeader(entered.getHeader()).setLeader(leaderKey).build());
   }
 
-  private static void proclaim(Client client, ProclaimRequest request, Consumer<ProclaimResponse> answers)
+  private static void proclaim(Client client, ProclaimRequest request, Consumer<ProclaimResponse> responses)
       throws InterruptedException {
     requireLeader(request.hasLeader());
     var header = proclaim(client, request.getLeader(), request.getValue());
-    answers.accept(ProclaimResponse.newBuilder().setHeader(header).build());
+    responses.accept(ProclaimResponse.newBuilder().setHeader(header).build());
   }
 
   private static ResponseHeader proclaim(Client client, LeaderKey leader, ByteString value)
@@ -86,25 +86,25 @@ public final class ElectionService {
     return written.getHeader();
   }
 
-  private static void leader(Client client, LeaderRequest request, Consumer<LeaderResponse> answers)
+  private static void leader(Client client, LeaderRequest request, Consumer<LeaderResponse> responses)
       throws InterruptedException {
-    var found = client.range(WaitingLine.of(request.getName()).first());
+    var found = client.range(WaitQueue.of(request.getName()).first());
     if (found.getKvsCount() == 0) {
       throw failure("election: no leader");
     }
-    answers.accept(LeaderResponse.newBuilder().setHeader(found.getHeader()).setKv(found.getKvs(0)).build());
+    responses.accept(LeaderResponse.newBuilder().setHeader(found.getHeader()).setKv(found.getKvs(0)).build());
   }
 
-  private static void resign(Client client, ResignRequest request, Consumer<ResignResponse> answers)
+  private static void resign(Client client, ResignRequest request, Consumer<ResignResponse> responses)
       throws InterruptedException {
     requireLeader(request.hasLeader());
     var leader = request.getLeader();
     var delete = DeleteRangeRequest.newBuilder().setKey(leader.getKey());
-    var left = client.txn(TxnRequest.newBuilder()
+    var deleted = client.txn(TxnRequest.newBuilder()
         .addCompare(Client.createdAt(leader.getKey(), leader.getRev()))
         .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(delete))
         .build());
-    answers.accept(ResignResponse.newBuilder().setHeader(left.getHeader()).build());
+    responses.accept(ResignResponse.newBuilder().setHeader(deleted.getHeader()).build());
   }
 
   private static void requireLeader(boolean given) {

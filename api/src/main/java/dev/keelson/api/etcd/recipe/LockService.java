@@ -30,50 +30,50 @@ public final class LockService {
         .build();
   }
 
-  private static void lock(Client client, LockRequest request, Consumer<LockResponse> answers)
+  private static void lock(Client client, LockRequest request, Consumer<LockResponse> responses)
       throws InterruptedException {
-    long lease = client.leaseOr(request.getLease());
-    var line = WaitingLine.of(request.getName());
-    var key = line.place(lease);
+    long lease = client.leaseOrGrant(request.getLease());
+    var queue = WaitQueue.of(request.getName());
+    var key = queue.keyOf(lease);
     var read = RangeRequest.newBuilder().setKey(key).build();
     var put = PutRequest.newBuilder().setKey(key).setLease(lease);
     var entered = client.txn(TxnRequest.newBuilder()
         .addCompare(Client.createdAt(key, 0))
         .addSuccess(RequestOp.newBuilder().setRequestPut(put))
-        .addSuccess(Client.get(line.first()))
+        .addSuccess(Client.get(queue.first()))
         .addFailure(Client.get(read))
-        .addFailure(Client.get(line.first()))
+        .addFailure(Client.get(queue.first()))
         .build());
-    long since = entered.getSucceeded()
+    long createRevision = entered.getSucceeded()
         ? entered.getHeader().getRevision()
         : entered.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
     var first = entered.getResponses(1).getResponseRange().getKvs(0);
-    ResponseHeader header = first.getCreateRevision() == since
+    ResponseHeader header = first.getCreateRevision() == createRevision
         ? entered.getHeader()
-        : waitUntilFirst(client, line, key, since);
-    answers.accept(LockResponse.newBuilder().setHeader(header).setKey(key).build());
+        : waitUntilFirst(client, queue, key, createRevision);
+    responses.accept(LockResponse.newBuilder().setHeader(header).setKey(key).build());
   }
 
   /** Waits for the lock. Deletes the key if the wait fails or the client cancels. */
-  private static ResponseHeader waitUntilFirst(Client client, WaitingLine line, ByteString key, long since)
+  private static ResponseHeader waitUntilFirst(Client client, WaitQueue queue, ByteString key, long createRevision)
       throws InterruptedException {
     try {
-      line.waitFor(client, since);
-      var still = client.range(RangeRequest.newBuilder().setKey(key).build());
-      if (still.getKvsCount() == 0) {
+      queue.waitFor(client, createRevision);
+      var current = client.range(RangeRequest.newBuilder().setKey(key).build());
+      if (current.getKvsCount() == 0) {
         throw Status.UNKNOWN.withDescription("mutex: session is expired").asRuntimeException();
       }
-      return still.getHeader();
-    } catch (InterruptedException | RuntimeException leaving) {
-      client.deleteSoon(key);
-      throw leaving;
+      return current.getHeader();
+    } catch (InterruptedException | RuntimeException failed) {
+      client.deleteAsync(key);
+      throw failed;
     }
   }
 
-  private static void unlock(Client client, UnlockRequest request, Consumer<UnlockResponse> answers)
+  private static void unlock(Client client, UnlockRequest request, Consumer<UnlockResponse> responses)
       throws InterruptedException {
-    var deleted = client.ask(
+    var deleted = client.call(
         KVGrpc.getDeleteRangeMethod(), DeleteRangeRequest.newBuilder().setKey(request.getKey()).build());
-    answers.accept(UnlockResponse.newBuilder().setHeader(deleted.getHeader()).build());
+    responses.accept(UnlockResponse.newBuilder().setHeader(deleted.getHeader()).build());
   }
 }

@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Reports the current leader's proclamations, and then those of its successors. */
-record Observation(Client client, WaitingLine line, Consumer<LeaderResponse> answers) {
+record Observation(Client client, WaitQueue line, Consumer<LeaderResponse> answers) {
   /** Runs until the client disconnects. */
   static void observe(Client client, LeaderRequest request, Consumer<LeaderResponse> answers)
       throws InterruptedException {
-    var observation = new Observation(client, WaitingLine.of(request.getName()), answers);
+    var observation = new Observation(client, WaitQueue.of(request.getName()), answers);
     while (!Thread.interrupted()) {
       observation.observeOne();
     }
@@ -32,14 +32,14 @@ record Observation(Client client, WaitingLine line, Consumer<LeaderResponse> ans
 
   /** Waits for the first candidate at or after the revision. */
   private LeaderResponse next(long revision) throws InterruptedException {
-    try (var events = client.events(line.prefix(), line.end(), revision)) {
+    try (var events = client.watch(line.prefix(), line.end(), revision)) {
       while (true) {
-        var news = events.next();
-        Optional<Event> put = news.getEventsList().stream()
+        var batch = events.next();
+        Optional<Event> put = batch.getEventsList().stream()
             .filter(event -> event.getType() == Event.EventType.PUT).findFirst();
         if (put.isPresent()) {
           KeyValue kv = put.get().getKv();
-          return response(news.getHeader().toBuilder().setRevision(kv.getModRevision()).build(), kv);
+          return response(batch.getHeader().toBuilder().setRevision(kv.getModRevision()).build(), kv);
         }
       }
     }
@@ -48,14 +48,14 @@ record Observation(Client client, WaitingLine line, Consumer<LeaderResponse> ans
   /** Reports the leader's proclamations until its key is deleted. */
   private void follow(LeaderResponse leader) throws InterruptedException {
     long after = leader.getHeader().getRevision() + 1;
-    try (var events = client.events(leader.getKv().getKey(), ByteString.EMPTY, after)) {
+    try (var events = client.watch(leader.getKv().getKey(), ByteString.EMPTY, after)) {
       while (true) {
-        var news = events.next();
-        for (Event event : news.getEventsList()) {
+        var batch = events.next();
+        for (Event event : batch.getEventsList()) {
           if (event.getType() == Event.EventType.DELETE) {
             return;
           }
-          answers.accept(response(news.getHeader(), event.getKv()));
+          answers.accept(response(batch.getHeader(), event.getKv()));
         }
       }
     }

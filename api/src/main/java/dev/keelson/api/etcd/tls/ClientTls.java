@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.tls;
 
 import dev.keelson.api.etcd.config.RemoteSettings;
-import dev.keelson.serving.http.tls.AnyCertificate;
 import dev.keelson.serving.http.tls.KeyStores;
+import dev.keelson.serving.http.tls.TrustAllCertificates;
 import io.grpc.ChannelCredentials;
 import io.grpc.TlsChannelCredentials;
 import java.io.IOException;
@@ -23,7 +23,7 @@ public final class ClientTls {
   /** Reads the files; an exception names the one that cannot be used. */
   public ClientTls(RemoteSettings.Security security) throws IOException {
     try {
-      trust = security.skipVerify() ? new AnyCertificate() : PemFiles.trusting(security.caFile());
+      trust = security.skipVerify() ? new TrustAllCertificates() : PemFiles.trusting(security.caFile());
       if (security.certFile().isEmpty()) {
         keys = new KeyManager[0];
         certificate = Optional.empty();
@@ -34,9 +34,9 @@ public final class ClientTls {
         keys = KeyStores.presenting(key, chain);
         certificate = Optional.of(chain.getFirst());
       }
-    } catch (GeneralSecurityException unfit) {
+    } catch (GeneralSecurityException unusable) {
       throw new IOException(String.join(" ", security.certFile(), security.keyFile(), security.caFile()).strip()
-          + " cannot be used for TLS: " + unfit.getMessage(), unfit);
+          + " cannot be used for TLS: " + unusable.getMessage(), unusable);
     }
   }
 

@@ -33,7 +33,7 @@ final class HandshakeLog {
   }
 
   /** @param endpoint client or peer */
-  void rejected(String endpoint, @Nullable SocketAddress from, Throwable cause) {
+  void logRejected(String endpoint, @Nullable SocketAddress from, Throwable cause) {
     Optional<RefusedCertificate> refused = find(RefusedCertificate.class, cause);
     String host = from instanceof InetSocketAddress tcp ? host(tcp.getAddress()) : "@";
     error(cause).filter(error -> isNew(host + error + refused.map(known -> known.dnsNames))).ifPresent(error -> {
@@ -48,7 +48,7 @@ final class HandshakeLog {
     });
   }
 
-  void unreachable(String peerUrl, Throwable cause) {
+  void logUnreachable(String peerUrl, Throwable cause) {
     error(cause).filter(error -> isNew(peerUrl + error)).ifPresent(error ->
         LOG.atWarn().addKeyValue("address", peerUrl).addKeyValue("error", error).log("failed to reach the peer URL"));
   }

@@ -18,12 +18,12 @@ final class PeerVerifier extends X509ExtendedTrustManager {
   /** etcd's message for a name that is not allowed. */
   private static final String WRONG_NAME = "client certificate authentication failed";
 
-  private final X509ExtendedTrustManager signatures;
+  private final X509ExtendedTrustManager caVerifier;
   private final Optional<X509CRL> revoked;
   private final TlsSettings.Clients rules;
 
-  PeerVerifier(X509ExtendedTrustManager signatures, Optional<X509CRL> revoked, TlsSettings.Clients rules) {
-    this.signatures = signatures;
+  PeerVerifier(X509ExtendedTrustManager caVerifier, Optional<X509CRL> revoked, TlsSettings.Clients rules) {
+    this.caVerifier = caVerifier;
     this.revoked = revoked;
     this.rules = rules;
   }
@@ -36,7 +36,7 @@ final class PeerVerifier extends X509ExtendedTrustManager {
       throw new CertificateException(WRONG_NAME);
     }
     if (!rules.hostNames().isEmpty()
-        && rules.hostNames().stream().noneMatch(host -> TlsFailure.isFor(chain[0], host))) {
+        && rules.hostNames().stream().noneMatch(host -> TlsFailure.matchesHost(chain[0], host))) {
       throw new CertificateException(WRONG_NAME);
     }
   }
@@ -55,25 +55,25 @@ final class PeerVerifier extends X509ExtendedTrustManager {
 
   @Override
   public X509Certificate[] getAcceptedIssuers() {
-    return signatures.getAcceptedIssuers();
+    return caVerifier.getAcceptedIssuers();
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    signatures.checkClientTrusted(chain, type);
+    caVerifier.checkClientTrusted(chain, type);
     verify(chain);
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-    signatures.checkClientTrusted(chain, type, socket);
+    caVerifier.checkClientTrusted(chain, type, socket);
     verify(chain);
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
     try {
-      signatures.checkClientTrusted(chain, type, engine);
+      caVerifier.checkClientTrusted(chain, type, engine);
     } catch (CertificateException untrusted) {
       var refused = new RefusedCertificate(TlsFailure.ofCertificate(untrusted, chain[0], ""), chain[0], engine);
       refused.initCause(untrusted.getCause()); // it selects the alert that the client gets
@@ -88,16 +88,16 @@ final class PeerVerifier extends X509ExtendedTrustManager {
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    signatures.checkServerTrusted(chain, type);
+    caVerifier.checkServerTrusted(chain, type);
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-    signatures.checkServerTrusted(chain, type, socket);
+    caVerifier.checkServerTrusted(chain, type, socket);
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-    signatures.checkServerTrusted(chain, type, engine);
+    caVerifier.checkServerTrusted(chain, type, engine);
   }
 }

@@ -82,7 +82,7 @@ public final class PemFiles {
   /** Throws with Go's message if the key does not match the certificate. */
   static void requirePair(X509Certificate certificate, PrivateKey key) throws GeneralSecurityException, IOException {
     PublicKey certified = certificate.getPublicKey();
-    PublicKey own = publicHalf(key);
+    PublicKey own = derivePublicKey(key);
     if (!certified.getAlgorithm().equals(own.getAlgorithm())) {
       throw new GeneralSecurityException("tls: private key type does not match public key type");
     }
@@ -91,8 +91,9 @@ public final class PemFiles {
     }
   }
 
-  public static PublicKey publicHalf(PrivateKey key) throws IOException {
-    AsymmetricKeyParameter open = switch (PrivateKeyFactory.createKey(PrivateKeyInfo.getInstance(key.getEncoded()))) {
+  public static PublicKey derivePublicKey(PrivateKey key) throws IOException {
+    AsymmetricKeyParameter publicParameters =
+        switch (PrivateKeyFactory.createKey(PrivateKeyInfo.getInstance(key.getEncoded()))) {
       case RSAPrivateCrtKeyParameters rsa -> new RSAKeyParameters(false, rsa.getModulus(), rsa.getPublicExponent());
       case ECPrivateKeyParameters curve -> new ECPublicKeyParameters(
           new FixedPointCombMultiplier().multiply(curve.getParameters().getG(), curve.getD()), curve.getParameters());
@@ -100,7 +101,8 @@ public final class PemFiles {
       case AsymmetricKeyParameter other -> throw new IOException("keys of type " + other.getClass().getSimpleName()
           + " cannot be used; use an RSA, ECDSA or Ed25519 key");
     };
-    return new JcaPEMKeyConverter().getPublicKey(SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(open));
+    return new JcaPEMKeyConverter()
+        .getPublicKey(SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(publicParameters));
   }
 
   /** Reads the public key from a public key file or a certificate. */

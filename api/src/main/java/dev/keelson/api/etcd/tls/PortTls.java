@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 /** TLS of the client ports, or of the peer ports, as etcd's flags describe it. Thread-safe. */
 public final class PortTls implements TlsEngines, PeerTls {
   private final TlsSettings settings;
-  private final ContextFromFiles serving;
-  private final ContextFromFiles calling;
+  private final ReloadingSslContext serverContext;
+  private final ReloadingSslContext clientContext;
   private final HandshakeLog log = new HandshakeLog(SystemTime.CLOCK);
 
-  private PortTls(TlsSettings settings, ContextFromFiles serving, ContextFromFiles calling) {
+  private PortTls(TlsSettings settings, ReloadingSslContext serverContext, ReloadingSslContext clientContext) {
     this.settings = settings;
-    this.serving = serving;
-    this.calling = calling;
+    this.serverContext = serverContext;
+    this.clientContext = clientContext;
   }
 
   /**
@@ -41,18 +41,18 @@ public final class PortTls implements TlsEngines, PeerTls {
   public static PortTls open(TlsSettings settings, Path directory, Collection<String> hosts, Instant now)
       throws IOException {
     boolean selfSigned = settings.selfSignedYears() > 0;
-    TlsSettings.Pair own = settings.own();
-    TlsSettings.Pair asClient = settings.asClient();
+    TlsSettings.CertAndKey own = settings.own();
+    TlsSettings.CertAndKey asClient = settings.asClient();
     if (selfSigned) {
-      own = SelfSigned.in(directory, hosts, settings.selfSignedYears(), now);
+      own = SelfSigned.loadOrGenerate(directory, hosts, settings.selfSignedYears(), now);
       asClient = own;
     }
     if (!settings.dialect().ciphers().isEmpty()) { // the check loads all of the JDK's root certificates
       refuseUnknownCiphers(settings.dialect().ciphers());
     }
-    var serving = new ContextFromFiles(own, settings.clients(), selfSigned);
-    return new PortTls(settings, serving,
-        asClient.equals(own) ? serving : new ContextFromFiles(asClient, settings.clients(), selfSigned));
+    var serverContext = new ReloadingSslContext(own, settings.clients(), selfSigned);
+    return new PortTls(settings, serverContext,
+        asClient.equals(own) ? serverContext : new ReloadingSslContext(asClient, settings.clients(), selfSigned));
   }
 
   private static void refuseUnknownCiphers(List<String> ciphers) throws IOException {
@@ -71,21 +71,21 @@ public final class PortTls implements TlsEngines, PeerTls {
   /** Returns a server-side engine for a client's connection. */
   @Override
   public SSLEngine engine() {
-    var engine = Tls.serving(serving.now());
+    var engine = Tls.serverEngine(serverContext.current());
     restrict(engine);
-    boolean proof = settings.clients().proveThemselves() || !settings.clients().authorities().isEmpty();
-    engine.setNeedClientAuth(proof);
+    boolean needsClientCert = settings.clients().proveThemselves() || !settings.clients().authorities().isEmpty();
+    engine.setNeedClientAuth(needsClientCert);
     return engine;
   }
 
   @Override
-  public SSLEngine visitor() {
+  public SSLEngine serverEngine() {
     return engine();
   }
 
   @Override
-  public SSLEngine caller(String host, int port) {
-    var engine = calling.now().createSSLEngine(host, port);
+  public SSLEngine clientEngine(String host, int port) {
+    var engine = clientContext.current().createSSLEngine(host, port);
     engine.setUseClientMode(true);
     restrict(engine);
     if (settings.selfSignedYears() == 0) {
@@ -109,16 +109,16 @@ public final class PortTls implements TlsEngines, PeerTls {
 
   @Override
   public void handshakeFailed(@Nullable SocketAddress from, Throwable cause) {
-    log.rejected("client", from, cause);
+    log.logRejected("client", from, cause);
   }
 
   @Override
-  public void visitFailed(@Nullable SocketAddress from, Throwable cause) {
-    log.rejected("peer", from, cause);
+  public void inboundFailed(@Nullable SocketAddress from, Throwable cause) {
+    log.logRejected("peer", from, cause);
   }
 
   @Override
-  public void callFailed(String url, Throwable cause) {
-    log.unreachable(url, cause);
+  public void outboundFailed(String url, Throwable cause) {
+    log.logUnreachable(url, cause);
   }
 }

@@ -42,17 +42,18 @@ final class SelfSigned {
   private SelfSigned() {}
 
   /** Returns the certificate and key of an earlier start, or generates them. */
-  static TlsSettings.Pair in(Path directory, Collection<String> hosts, int years, Instant now) throws IOException {
+  static TlsSettings.CertAndKey loadOrGenerate(Path directory, Collection<String> hosts, int years, Instant now)
+      throws IOException {
     Path certificate = directory.resolve("cert.pem");
     Path key = directory.resolve("key.pem");
     if (!Files.exists(certificate) || !Files.exists(key)) {
       Files.createDirectories(directory);
-      make(certificate, key, hosts, now, now.plus(YEAR.multipliedBy(years)));
+      generate(certificate, key, hosts, now, now.plus(YEAR.multipliedBy(years)));
     }
-    return new TlsSettings.Pair(certificate.toString(), key.toString());
+    return new TlsSettings.CertAndKey(certificate.toString(), key.toString());
   }
 
-  private static void make(Path certificate, Path key, Collection<String> hosts, Instant from, Instant to)
+  private static void generate(Path certificate, Path key, Collection<String> hosts, Instant from, Instant to)
       throws IOException {
     try {
       var generator = KeyPairGenerator.getInstance("EC");
@@ -60,7 +61,7 @@ final class SelfSigned {
       var keys = generator.generateKeyPair();
       Files.deleteIfExists(key);
       Files.createFile(key, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-      Files.writeString(key, pem(new PKCS8Generator(withPublicHalf(keys), null)));
+      Files.writeString(key, pem(new PKCS8Generator(withPublicKey(keys), null)));
       Files.writeString(certificate, pem(sign(keys, hosts, from, to)));
     } catch (GeneralSecurityException | OperatorCreationException broken) {
       throw new IOException("cannot generate a self-signed certificate: " + broken.getMessage(), broken);
@@ -68,11 +69,13 @@ final class SelfSigned {
   }
 
   /** Adds the public key to the private key's encoding. Java omits it, and GnuTLS needs it. */
-  private static PrivateKeyInfo withPublicHalf(KeyPair keys) throws IOException {
-    var half = SubjectPublicKeyInfo.getInstance(keys.getPublic().getEncoded());
-    var number = ECPrivateKey.getInstance(PrivateKeyInfo.getInstance(keys.getPrivate().getEncoded()).parsePrivateKey());
-    return new PrivateKeyInfo(half.getAlgorithm(),
-        new ECPrivateKey(KEY_BITS, number.getKey(), half.getPublicKeyData(), half.getAlgorithm().getParameters()));
+  private static PrivateKeyInfo withPublicKey(KeyPair keys) throws IOException {
+    var publicKey = SubjectPublicKeyInfo.getInstance(keys.getPublic().getEncoded());
+    var privateKey = ECPrivateKey.getInstance(PrivateKeyInfo.getInstance(keys.getPrivate().getEncoded())
+        .parsePrivateKey());
+    return new PrivateKeyInfo(publicKey.getAlgorithm(),
+        new ECPrivateKey(KEY_BITS, privateKey.getKey(), publicKey.getPublicKeyData(), publicKey.getAlgorithm()
+            .getParameters()));
   }
 
   private static X509CertificateHolder sign(KeyPair keys, Collection<String> hosts, Instant from, Instant to)

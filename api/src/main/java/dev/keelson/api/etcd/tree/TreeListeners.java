@@ -11,11 +11,11 @@ public record TreeListeners(TreeHub hub, TtlSweeper sweeper) implements CommitLi
   @Override
   public void treeChanged(List<TreeChange> changes, OptionalLong firstExpiration) {
     hub.changed(changes);
-    sweeper.ends(firstExpiration);
+    sweeper.onExpirationSet(firstExpiration);
   }
 
   @Override
   public void replaced(long revision, long compactedTo) {
-    hub.jumped();
+    hub.requestCatchUp();
   }
 }

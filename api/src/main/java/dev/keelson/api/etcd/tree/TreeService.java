@@ -71,7 +71,7 @@ public final class TreeService {
 
   /** Completes once this member has everything that any member had acknowledged before the call. */
   public CompletableFuture<Void> confirmed() {
-    return reads.confirmed();
+    return reads.barrier();
   }
 
   /** Runs {@code read} on a reader thread, for the chunks of a large listing. */
@@ -89,8 +89,8 @@ public final class TreeService {
   }
 
   /** Counts a get that etcd performs implicitly and this member does not: of the v2 auth flag, or for health. */
-  public void gotten(boolean success) {
-    tree.gotten(success);
+  public void countGet(boolean success) {
+    tree.countGet(success);
   }
 
   /** Returns the statistics for {@code /v2/stats/store}. */
@@ -99,8 +99,8 @@ public final class TreeService {
   }
 
   private static TreeReply replyOf(Reply reply) {
-    if (reply instanceof Reply.Tree(long _, var answer)) {
-      return answer;
+    if (reply instanceof Reply.Tree(long _, var treeReply)) {
+      return treeReply;
     }
     throw new IllegalStateException("unexpected reply from the v2 store: " + reply);
   }

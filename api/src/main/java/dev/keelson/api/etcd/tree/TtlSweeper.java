@@ -56,7 +56,7 @@ public final class TtlSweeper implements LeadershipListener {
   @Override
   public void elected(long term) {
     leads.set(true); // before reading the tree, so that either the read or ends() sees a concurrent change
-    loop.post(() -> expect(tree.firstExpiration().orElse(NEVER)));
+    loop.post(() -> scheduleIfEarlier(tree.firstExpiration().orElse(NEVER)));
   }
 
   @Override
@@ -69,13 +69,13 @@ public final class TtlSweeper implements LeadershipListener {
   }
 
   /** Notes that a node got an expiration time. Called on the applying thread. */
-  public void ends(OptionalLong expirationNanos) {
+  public void onExpirationSet(OptionalLong expirationNanos) {
     if (expirationNanos.isPresent() && leads.get() && expirationNanos.getAsLong() < nextNanos.get()) {
-      loop.post(() -> expect(expirationNanos.getAsLong()));
+      loop.post(() -> scheduleIfEarlier(expirationNanos.getAsLong()));
     }
   }
 
-  private void expect(long expirationNanos) {
+  private void scheduleIfEarlier(long expirationNanos) {
     if (leads.get() && expirationNanos < nextNanos.get()) {
       nextNanos.set(expirationNanos);
       setTimer();
@@ -108,16 +108,16 @@ public final class TtlSweeper implements LeadershipListener {
     long cutoffNanos = clock.unixNanos();
     var sync = new TreeCommand.Sync(cutoffNanos, Limits.SWEPT_NODES_MAX);
     var _ = replica.propose(new Command.Tree(sync), timeout)
-        .whenComplete((reply, _) -> loop.post(() -> swept(cutoffNanos, reply)));
+        .whenComplete((reply, _) -> loop.post(() -> onSwept(cutoffNanos, reply)));
   }
 
-  private void swept(long cutoffNanos, @Nullable Reply reply) {
+  private void onSwept(long cutoffNanos, @Nullable Reply reply) {
     sweeping = false;
     sweptNanos = time.monotonicNanos();
     if (!leads.get()) {
       return;
     }
-    nextNanos.accumulateAndGet(firstLeft(reply), Math::min);
+    nextNanos.accumulateAndGet(nextExpiration(reply), Math::min);
     if (reply != null && nextNanos.get() <= cutoffNanos) {
       sweep();
     } else {
@@ -125,7 +125,7 @@ public final class TtlSweeper implements LeadershipListener {
     }
   }
 
-  private long firstLeft(@Nullable Reply reply) {
+  private long nextExpiration(@Nullable Reply reply) {
     var first = reply instanceof Reply.Tree(long _, TreeReply.Swept swept)
         ? swept.nextExpiration()
         : tree.firstExpiration();

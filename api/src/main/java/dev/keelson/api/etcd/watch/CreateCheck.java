@@ -23,13 +23,13 @@ public final class CreateCheck {
     if (range(request).isEmpty()) {
       return Optional.of(EMPTY_RANGE);
     }
-    if (request.getWatchId() != 0 && ids.taken(request.getWatchId())) {
+    if (request.getWatchId() != 0 && ids.isInUse(request.getWatchId())) {
       return Optional.of(DUPLICATE_ID);
     }
     return request.getStartRevision() < 0 ? Optional.of(EtcdError.COMPACTED.text()) : Optional.empty();
   }
 
-  static WatchRequest wanted(WatchCreateRequest request) {
+  static WatchRequest toWatchRequest(WatchCreateRequest request) {
     return new WatchRequest(
         range(request),
         request.getStartRevision(),

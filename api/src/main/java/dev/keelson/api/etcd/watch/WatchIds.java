@@ -9,18 +9,18 @@ final class WatchIds {
   private long next;
 
   /** Returns the next automatic ID that is not in use. */
-  long free() {
+  long nextFree() {
     while (fragmentById.containsKey(next)) {
       next++;
     }
     return next++;
   }
 
-  boolean taken(long id) {
+  boolean isInUse(long id) {
     return fragmentById.containsKey(id);
   }
 
-  void take(long id, boolean fragment) {
+  void add(long id, boolean fragment) {
     fragmentById.put(id, fragment);
   }
 
@@ -28,7 +28,7 @@ final class WatchIds {
     fragmentById.remove(id);
   }
 
-  boolean fragments(long id) {
+  boolean acceptsFragments(long id) {
     return fragmentById.getOrDefault(id, false);
   }
 }

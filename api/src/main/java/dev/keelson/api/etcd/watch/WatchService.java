@@ -29,25 +29,25 @@ public final class WatchService {
   private final HeaderBytes headers;
   private final LeaderLoss leaderLoss;
   private final int messageBytesMax;
-  private final WatchAuthorizer admission;
+  private final WatchAuthorizer authorizer;
   private final WatchMetrics metrics;
 
   private WatchService(
-      WatchHub hub, Headers headers, LeaderLoss leaderLoss, int messageBytesMax, WatchAuthorizer admission,
+      WatchHub hub, Headers headers, LeaderLoss leaderLoss, int messageBytesMax, WatchAuthorizer authorizer,
       WatchMetrics metrics) {
     this.hub = hub;
     this.headers = new HeaderBytes(headers);
     this.leaderLoss = leaderLoss;
     this.messageBytesMax = messageBytesMax;
-    this.admission = admission;
+    this.authorizer = authorizer;
     this.metrics = metrics;
   }
 
   /** Creates the service. Responses above {@code messageBytesMax} are fragmented if their watcher allows it. */
   public static ServerServiceDefinition define(
-      WatchHub hub, Headers headers, LeaderLoss leaderLoss, int messageBytesMax, WatchAuthorizer admission,
+      WatchHub hub, Headers headers, LeaderLoss leaderLoss, int messageBytesMax, WatchAuthorizer authorizer,
       WatchMetrics metrics) {
-    var service = new WatchService(hub, headers, leaderLoss, messageBytesMax, admission, metrics);
+    var service = new WatchService(hub, headers, leaderLoss, messageBytesMax, authorizer, metrics);
     return ServerServiceDefinition.builder(WatchGrpc.SERVICE_NAME)
         .addMethod(ServerMethodDefinition.create(METHOD, service::start))
         .build();
@@ -57,9 +57,9 @@ public final class WatchService {
     call.sendHeaders(new Metadata());
     call.request(1);
     var stream = new WatchStream(
-        call, hub, new ResponseWriter(headers, messageBytesMax), admission.of(metadata, call.getAttributes()),
+        call, hub, new ResponseWriter(headers, messageBytesMax), authorizer.of(metadata, call.getAttributes()),
         metrics);
-    var requests = new Requests(stream, hub, leaderLoss);
+    var requests = new WatchRequestListener(stream, hub, leaderLoss);
     leaderLoss.add(metadata, requests.leaderLost());
     return requests;
   }

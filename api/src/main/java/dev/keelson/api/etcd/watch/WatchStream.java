@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
- * One client's stream. Owned by the hub's loop, the only thread that sends, except for {@link #waitedUntilReady}.
+ * One client's stream. Owned by the hub's loop, the only thread that sends, except for {@link #clearWaiting}.
  *
  * <p>The next request is read when the previous one has been answered and the client reads its responses, so responses
  * cannot pile up for a client that only sends requests.
@@ -28,48 +28,48 @@ final class WatchStream implements WatchSink {
   private final ServerCall<WatchRequest, WireMessage> call;
   private final WatchHub hub;
   private final ResponseWriter responses;
-  private final Function<KeyRange, Optional<String>> objections;
+  private final Function<KeyRange, Optional<String>> authorization;
   private final WatchMetrics metrics;
   private final WatchIds ids = new WatchIds();
 
   /** Set when a response had to wait. The thread that can continue clears it and notifies the hub. */
   private final AtomicBoolean waitsUntilReady = new AtomicBoolean();
 
-  private boolean readsOn;
+  private boolean mayRequestNext;
 
   WatchStream(
       ServerCall<WatchRequest, WireMessage> call, WatchHub hub, ResponseWriter responses,
-      Function<KeyRange, Optional<String>> objections, WatchMetrics metrics) {
+      Function<KeyRange, Optional<String>> authorization, WatchMetrics metrics) {
     this.call = call;
     this.hub = hub;
     this.responses = responses;
-    this.objections = objections;
+    this.authorization = authorization;
     this.metrics = metrics;
   }
 
-  void take(WatchRequest request, long revision) {
+  void handle(WatchRequest request, long revision) {
     switch (request.getRequestUnionCase()) {
       case CREATE_REQUEST -> create(request.getCreateRequest(), revision);
       case CANCEL_REQUEST -> hub.cancel(this, request.getCancelRequest().getWatchId());
       case PROGRESS_REQUEST -> hub.requestProgress(this);
       case REQUESTUNION_NOT_SET -> {} // ignored, as in etcd
     }
-    hub.inOrder(_ -> {
-      readsOn = true;
-      readOn();
+    hub.runInOrder(_ -> {
+      mayRequestNext = true;
+      requestNext();
     });
   }
 
   /** Reads the next request if the previous one is answered and the client is ready. */
-  void readOn() {
-    if (readsOn && isReady()) {
-      readsOn = false;
+  void requestNext() {
+    if (mayRequestNext && isReady()) {
+      mayRequestNext = false;
       call.request(1);
     }
   }
 
   /** Clears the waiting flag and returns whether it was set. Any thread may call this. */
-  boolean waitedUntilReady() {
+  boolean clearWaiting() {
     return waitsUntilReady.getAndSet(false);
   }
 
@@ -96,7 +96,7 @@ final class WatchStream implements WatchSink {
       return false;
     }
     long start = metrics.now();
-    if (ids.fragments(watchId)) {
+    if (ids.acceptsFragments(watchId)) {
       responses.fragments(watchId, revision, batch).forEach(call::sendMessage);
     } else {
       call.sendMessage(responses.events(watchId, revision, batch));
@@ -135,14 +135,14 @@ final class WatchStream implements WatchSink {
 
   private void create(WatchCreateRequest request, long revision) {
     Optional<String> refusal =
-        objections.apply(CreateCheck.range(request)).or(() -> CreateCheck.refusal(request, ids));
+        authorization.apply(CreateCheck.range(request)).or(() -> CreateCheck.refusal(request, ids));
     if (refusal.isPresent()) {
       sendControl(responses.refused(refusal.get(), revision));
       return;
     }
-    long id = request.getWatchId() == 0 ? ids.free() : request.getWatchId();
-    ids.take(id, request.getFragment());
-    hub.watch(this, id, CreateCheck.wanted(request));
+    long id = request.getWatchId() == 0 ? ids.nextFree() : request.getWatchId();
+    ids.add(id, request.getFragment());
+    hub.watch(this, id, CreateCheck.toWatchRequest(request));
   }
 
   /** Whether the client can receive; if not, sets the waiting flag. Checks again to avoid a lost wake-up. */

@@ -16,12 +16,12 @@ class PasswordsTest {
   void a_password_that_was_right_is_known_at_once_and_a_wrong_one_never() {
     try (var passwords = new Passwords(CHEAPEST)) {
       var hash = passwords.hash("right").join();
-      assertTrue(passwords.fits("right", hash).join());
-      assertSame(passwords.fits("right", hash), passwords.fits("right", hash), "hashed again");
+      assertTrue(passwords.matches("right", hash).join());
+      assertSame(passwords.matches("right", hash), passwords.matches("right", hash), "hashed again");
       for (int attempt = 0; attempt < 2; attempt++) {
-        assertFalse(passwords.fits("wrong", hash).join());
+        assertFalse(passwords.matches("wrong", hash).join());
       }
-      assertFalse(passwords.fits("right", passwords.hash("changed").join()).join());
+      assertFalse(passwords.matches("right", passwords.hash("changed").join()).join());
     }
   }
 
@@ -29,7 +29,7 @@ class PasswordsTest {
   void who_would_wait_for_minutes_is_refused_at_once() {
     try (var passwords = new Passwords(CHEAPEST)) {
       var hash = passwords.hash("right").join();
-      var asked = IntStream.range(0, 10_000).mapToObj(_ -> passwords.fits("wrong", hash)).toList();
+      var asked = IntStream.range(0, 10_000).mapToObj(_ -> passwords.matches("wrong", hash)).toList();
       assertTrue(asked.stream().anyMatch(CompletableFuture::isCompletedExceptionally));
       assertFalse(asked.getFirst().join());
     }

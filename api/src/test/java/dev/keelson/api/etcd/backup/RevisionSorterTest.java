@@ -43,7 +43,7 @@ final class RevisionSorterTest {
       for (long revision : new long[] {2, 3, 2, 2}) {
         sorter.add(version(revision, 10));
       }
-      assertEquals(3, sorter.giveTo((revision, sub, _) -> places.add(revision + "_" + sub)));
+      assertEquals(3, sorter.mergeInto((revision, sub, _) -> places.add(revision + "_" + sub)));
     }
     assertEquals(List.of("2_0", "2_1", "2_2", "3_0"), places);
   }
@@ -54,7 +54,7 @@ final class RevisionSorterTest {
       for (long revision : revisions) {
         sorter.add(version(revision, valueBytes));
       }
-      sorter.giveTo((revision, _, message) -> {
+      sorter.mergeInto((revision, _, message) -> {
         assertArrayEquals(message(version(revision, valueBytes)), message);
         sorted.add(revision);
       });

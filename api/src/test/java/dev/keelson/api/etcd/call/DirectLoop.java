@@ -42,7 +42,7 @@ public final class DirectLoop implements Loop {
 
   public void advance(Duration by) {
     nowNanos += by.toNanos();
-    post(() -> timerQueue.due(nowNanos, Runnable::run));
+    post(() -> timerQueue.runDue(nowNanos, Runnable::run));
   }
 
   private void drain() {

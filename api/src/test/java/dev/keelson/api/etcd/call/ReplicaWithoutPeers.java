@@ -1,9 +1,9 @@
 package dev.keelson.api.etcd.call;
 
-import dev.keelson.raft.AppendFigures;
+import dev.keelson.raft.AppendStats;
 import dev.keelson.raft.MemberLoss;
 import dev.keelson.raft.Participation;
-import dev.keelson.raft.PeerFigures;
+import dev.keelson.raft.PeerStats;
 import dev.keelson.raft.Replica;
 import dev.keelson.store.model.Member;
 import java.time.Duration;
@@ -23,18 +23,18 @@ public abstract class ReplicaWithoutPeers implements Replica {
   }
 
   @Override
-  public AppendFigures appends() {
-    var nothing = new AppendFigures.Flow(0, 0, 0);
-    return new AppendFigures(nothing, nothing, Map.of());
+  public AppendStats appendStats() {
+    var nothing = new AppendStats.Flow(0, 0, 0);
+    return new AppendStats(nothing, nothing, Map.of());
   }
 
   @Override
-  public Map<Long, PeerFigures> peers() {
+  public Map<Long, PeerStats> peerStats() {
     return Map.of();
   }
 
   @Override
-  public void members(List<Member> members, Set<Long> removed) {}
+  public void setMembers(List<Member> members, Set<Long> removed) {}
 
   @Override
   public OptionalLong matchIndex(long memberId) {

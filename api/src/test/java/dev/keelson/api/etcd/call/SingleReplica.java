@@ -3,9 +3,9 @@ package dev.keelson.api.etcd.call;
 import dev.keelson.base.meter.Histogram;
 import dev.keelson.raft.LeaderQueries;
 import dev.keelson.raft.RaftStatus;
-import dev.keelson.raft.ReplicaFigures;
+import dev.keelson.raft.ReplicaStats;
 import dev.keelson.raft.ReplicationException;
-import dev.keelson.raft.WriteFigures;
+import dev.keelson.raft.WriteStats;
 import dev.keelson.store.command.Applier;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.LogPosition;
@@ -70,8 +70,8 @@ public final class SingleReplica extends ReplicaWithoutPeers {
   }
 
   @Override
-  public CompletableFuture<byte[]> askLeader(byte[] question, Duration timeout) {
-    return whileLeading(() -> queries.answer(question));
+  public CompletableFuture<byte[]> queryLeader(byte[] question, Duration timeout) {
+    return whileLeading(() -> queries.respond(question));
   }
 
   @Override
@@ -80,9 +80,9 @@ public final class SingleReplica extends ReplicaWithoutPeers {
   }
 
   @Override
-  public ReplicaFigures figures() {
-    return new ReplicaFigures(
-        0, 0, 0, leads, 0, 0, new Histogram(List.of(), List.of(0L), 0), 0, 0, WriteFigures.NONE);
+  public ReplicaStats stats() {
+    return new ReplicaStats(
+        0, 0, 0, leads, 0, 0, new Histogram(List.of(), List.of(0L), 0), 0, 0, WriteStats.NONE);
   }
 
   @Override

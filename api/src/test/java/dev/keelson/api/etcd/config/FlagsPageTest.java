@@ -20,20 +20,20 @@ final class FlagsPageTest {
     var text = Files.readString(PAGE);
     assertTrue(text.contains(HEADER), "flags.md has no table of etcd's flags");
     var page = text.substring(0, text.indexOf(HEADER)) + HEADER
-        + flags(Flag.Meaning.HERE).map(FlagsPageTest::row).collect(joining())
-        + "\nThese have no effect, which the member logs: " + names(Flag.Meaning.NONE)
-        + ".\n\nA member refuses to start with " + names(Flag.Meaning.NOT_BUILT) + ".\n";
+        + flags(Flag.Support.HERE).map(FlagsPageTest::row).collect(joining())
+        + "\nThese have no effect, which the member logs: " + names(Flag.Support.NONE)
+        + ".\n\nA member refuses to start with " + names(Flag.Support.NOT_BUILT) + ".\n";
     if (Boolean.getBoolean("rewrite")) {
       Files.writeString(PAGE, page);
     }
     assertEquals(page, Files.readString(PAGE), "flags.md is out of date; run this test with -Drewrite=true");
   }
 
-  private static Stream<Flag> flags(Flag.Meaning meaning) {
+  private static Stream<Flag> flags(Flag.Support meaning) {
     return Flags.ALL.stream().filter(flag -> flag.meaning() == meaning);
   }
 
-  private static String names(Flag.Meaning meaning) {
+  private static String names(Flag.Support meaning) {
     return flags(meaning).map(flag -> "`--" + flag.name() + "`").collect(joining(", "));
   }
 

@@ -52,7 +52,7 @@ class SettingsFileTest {
 
     Settings settings = start("--config-file=" + file);
 
-    assertEquals(new TlsSettings.Pair("a.pem", "a.key"), settings.client().tls().own());
+    assertEquals(new TlsSettings.CertAndKey("a.pem", "a.key"), settings.client().tls().own());
     assertTrue(settings.auth().certificateNames());
     assertEquals(List.of("peer"), settings.member().peerTls().clients().commonNames());
   }

@@ -55,7 +55,7 @@ public final class EquivalentGrpcCall {
       throws Exception {
     var marshaller = (PrototypeMarshaller<Q>) method.getRequestMarshaller();
     var prototype = (Message) Objects.requireNonNull(marshaller.getMessagePrototype());
-    Q request = marshaller.getMessageClass().cast(Requests.one(json.getBytes(UTF_8), prototype));
+    Q request = marshaller.getMessageClass().cast(RequestJson.parseFirst(json.getBytes(UTF_8), prototype));
     var first = new CompletableFuture<String>();
     var headers = new Metadata();
     if (!token.isEmpty()) {

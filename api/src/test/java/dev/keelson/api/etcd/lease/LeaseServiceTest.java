@@ -297,9 +297,9 @@ class LeaseServiceTest {
 
   @Test
   void a_question_that_nobody_knows_is_refused_not_thrown() {
-    assertTrue(keeper.answer(new byte[] {9}).isCompletedExceptionally());
+    assertTrue(keeper.respond(new byte[] {9}).isCompletedExceptionally());
     keeper.leadershipLost();
-    assertTrue(keeper.answer(LeaseQuestion.encode(new LeaseQuestion.Renew(5))).isCompletedExceptionally());
+    assertTrue(keeper.respond(LeaseQuery.encode(new LeaseQuery.Renew(5))).isCompletedExceptionally());
     assertFalse(leases().stream().anyMatch(lease -> lease.id() == 5));
   }
 

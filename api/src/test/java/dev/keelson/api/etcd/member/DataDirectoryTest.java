@@ -32,7 +32,7 @@ class DataDirectoryTest {
   @Test
   void an_identity_is_remembered() throws DirectoryException, IOException {
     try (DataDirectory directory = DataDirectory.open(path)) {
-      directory.remember(IDENTITY);
+      directory.writeIdentity(IDENTITY);
     }
     try (DataDirectory directory = DataDirectory.open(path)) {
       assertEquals(Optional.of(IDENTITY), directory.identity());

@@ -70,7 +70,7 @@ class DiscoveryServiceTest {
 
   private Map<String, List<String>> join(String... said) throws DirectoryException {
     answers.addAll(List.of(said));
-    return new DiscoveryService(new DiscoveryKeys(DIRECTORY, new Proxy(Proxy.Type.HTTP, server.getAddress())), "a1")
+    return new DiscoveryService(new DiscoveryV2Keys(DIRECTORY, new Proxy(Proxy.Type.HTTP, server.getAddress())), "a1")
         .join("a=http://a:1,a=http://a:2");
   }
 

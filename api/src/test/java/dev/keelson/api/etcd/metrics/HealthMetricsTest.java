@@ -14,7 +14,7 @@ final class HealthMetricsTest {
     metrics.checked("readyz", "read", true);
     metrics.checked("readyz", "read", true);
     metrics.checked("readyz", "read", false);
-    var page = new String(new Registry(metrics.families()).page(), StandardCharsets.UTF_8);
+    var page = new String(new Registry(metrics.families()).render(), StandardCharsets.UTF_8);
     assertEquals(
         List.of(
             "# TYPE etcd_server_health_failures counter",

@@ -19,18 +19,18 @@ class DatabaseLockTest {
   @Test
   void a_database_that_somebody_has_open_is_not_replaced(@TempDir Path directory) throws IOException {
     var file = Files.createFile(directory.resolve("db"));
-    try (var _ = DatabaseLock.take(file, SHORT)) { // as an etcd that runs
-      var refused = assertThrows(IOException.class, () -> Rewrite.NOTHING.inPlace(file, SHORT));
+    try (var _ = DatabaseLock.acquire(file, SHORT)) { // as an etcd that runs
+      var refused = assertThrows(IOException.class, () -> DatabaseRewrite.NO_CHANGES.inPlace(file, SHORT));
       assertTrue(String.valueOf(refused.getMessage()).contains("in use"), refused::toString);
     }
-    DatabaseLock.take(file, SHORT).close();
+    DatabaseLock.acquire(file, SHORT).close();
   }
 
   @Test
   void the_lock_is_awaited_until_its_holder_releases_it(@TempDir Path directory) throws Exception {
     var file = Files.createFile(directory.resolve("db"));
-    var waiter = new FutureTask<>(() -> DatabaseLock.take(file, Duration.ZERO));
-    try (var _ = DatabaseLock.take(file, SHORT)) {
+    var waiter = new FutureTask<>(() -> DatabaseLock.acquire(file, Duration.ZERO));
+    try (var _ = DatabaseLock.acquire(file, SHORT)) {
       Thread.ofPlatform().daemon().start(waiter);
       assertThrows(TimeoutException.class, () -> waiter.get(100, TimeUnit.MILLISECONDS));
     }

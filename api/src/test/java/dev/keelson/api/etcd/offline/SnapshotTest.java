@@ -39,8 +39,8 @@ class SnapshotTest {
           .finish();
     }
     new Snapshot(file).restore(home.resolve("data"), MEMBER, false, 100);
-    assertEquals(107, KeyHash.newest(home.resolve("data/member/snap/db")));
-    assertEquals(2, new Database(home.resolve("data/member/snap/db")).status().keys());
+    assertEquals(107, KeyHash.newestRevision(home.resolve("data/member/snap/db")));
+    assertEquals(2, new EtcdDatabase(home.resolve("data/member/snap/db")).status().keys());
   }
 
   @Test

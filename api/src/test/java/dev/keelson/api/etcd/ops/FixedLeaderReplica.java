@@ -3,9 +3,9 @@ package dev.keelson.api.etcd.ops;
 import dev.keelson.api.etcd.call.ReplicaWithoutPeers;
 import dev.keelson.base.meter.Histogram;
 import dev.keelson.raft.RaftStatus;
-import dev.keelson.raft.ReplicaFigures;
+import dev.keelson.raft.ReplicaStats;
 import dev.keelson.raft.ReplicationException;
-import dev.keelson.raft.WriteFigures;
+import dev.keelson.raft.WriteStats;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Reply;
 import java.time.Duration;
@@ -36,7 +36,7 @@ final class FixedLeaderReplica extends ReplicaWithoutPeers {
   }
 
   @Override
-  public CompletableFuture<byte[]> askLeader(byte[] question, Duration timeout) {
+  public CompletableFuture<byte[]> queryLeader(byte[] question, Duration timeout) {
     return noLeader();
   }
 
@@ -46,9 +46,9 @@ final class FixedLeaderReplica extends ReplicaWithoutPeers {
   }
 
   @Override
-  public ReplicaFigures figures() {
+  public ReplicaStats stats() {
     var fsyncs = new Histogram(List.of(0.001, 0.002), List.of(4L, 2L, 0L), 0.0125);
-    return new ReplicaFigures(0, 0, 3, leaderId != 0, 0, 0, fsyncs, 0, 0, WriteFigures.NONE);
+    return new ReplicaStats(0, 0, 3, leaderId != 0, 0, 0, fsyncs, 0, 0, WriteStats.NONE);
   }
 
   @Override

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class OpsTest {
-  private static final BrowserRules PAGES = BrowserRules.open(Set.of("*"), Set.of("*"));
+  private static final BrowserRules PAGES = BrowserRules.permissive(Set.of("*"), Set.of("*"));
   private static final long MEMBER = 0xbac7;
   private static final String UNARY =
       "grpc_method=\"Unary\",grpc_service=\"test.Echo\",grpc_type=\"unary\"";
@@ -207,9 +207,9 @@ class OpsTest {
     var services = List.of(Echo.unary());
     var applier = new TimedApplier(store, SystemTime.CLOCK, work);
     var version = new ClusterVersion(store, MEMBER, _ -> ClusterFormat.NEWEST, SystemTime.CLOCK);
-    var operations = new Operations(backend, applier, version, hub.counters(), services, true, 2L << 30);
+    var operations = new OpsEndpoints(backend, applier, version, hub.counters(), services, true, 2L << 30);
     return kept(new GrpcTestServer(
-        HttpServerLimits.DEFAULT, operations.calls(), operations.clientPages(Map.of(), PAGES), services.getFirst()));
+        HttpServerLimits.DEFAULT, operations.calls(), operations.clientHandler(Map.of(), PAGES), services.getFirst()));
   }
 
   private <A extends AutoCloseable> A kept(A one) {

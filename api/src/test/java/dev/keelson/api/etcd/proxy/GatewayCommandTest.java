@@ -30,7 +30,8 @@ class GatewayCommandTest {
       start --endpoints | flag needs an argument
       """)
   void a_wrong_command_line_is_refused(String words, String reason) {
-    var refused = assertThrows(GatewayCommand.Misused.class, () -> GatewayCommand.flags(List.of(words.split(" "))));
+    var refused = assertThrows(GatewayCommand.UsageException.class,
+        () -> GatewayCommand.flags(List.of(words.split(" "))));
     assertTrue(String.valueOf(refused.getMessage()).startsWith(reason), refused.getMessage());
   }
 }

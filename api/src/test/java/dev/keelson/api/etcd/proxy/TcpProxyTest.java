@@ -19,7 +19,7 @@ final class TcpProxyTest {
   void connections_go_to_members_that_take_them() throws Exception {
     try (var down = new Socket(); var one = greeting("one"); var two = greeting("two")) {
       down.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)); // nobody listens, nor can
-      var members = new Members(List.of("127.0.0.1:" + one.getLocalPort(), "127.0.0.1:" + down.getLocalPort(),
+      var members = new MemberDialer(List.of("127.0.0.1:" + one.getLocalPort(), "127.0.0.1:" + down.getLocalPort(),
           "127.0.0.1:" + two.getLocalPort()), Duration.ofHours(1), SystemTime.CLOCK);
       try (var proxy = TcpProxy.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), members)) {
         Thread.ofVirtual().start(() -> {

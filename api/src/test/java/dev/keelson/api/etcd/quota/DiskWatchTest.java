@@ -8,7 +8,7 @@ import dev.keelson.api.etcd.call.DirectLoop;
 import dev.keelson.api.etcd.call.ReplicaWithoutPeers;
 import dev.keelson.raft.Participation;
 import dev.keelson.raft.RaftStatus;
-import dev.keelson.raft.ReplicaFigures;
+import dev.keelson.raft.ReplicaStats;
 import dev.keelson.store.command.Command;
 import dev.keelson.store.command.Reply;
 import dev.keelson.store.model.Alarm;
@@ -107,7 +107,7 @@ class DiskWatchTest {
   }
 
   private static void measure(DiskWatch watch, long... freeMebibytes) {
-    Arrays.stream(freeMebibytes).forEach(free -> watch.turn(new Space(0, free << 20)));
+    Arrays.stream(freeMebibytes).forEach(free -> watch.onMeasurement(new Space(0, free << 20)));
   }
 
   private final class AlarmReplica extends ReplicaWithoutPeers {
@@ -138,7 +138,7 @@ class DiskWatchTest {
     }
 
     @Override
-    public CompletableFuture<byte[]> askLeader(byte[] question, Duration timeout) {
+    public CompletableFuture<byte[]> queryLeader(byte[] question, Duration timeout) {
       throw new UnsupportedOperationException();
     }
 
@@ -148,7 +148,7 @@ class DiskWatchTest {
     }
 
     @Override
-    public ReplicaFigures figures() {
+    public ReplicaStats stats() {
       throw new UnsupportedOperationException();
     }
 

@@ -19,7 +19,7 @@ final class BlockingMethodsTest {
   @Test
   void a_stream_waits_for_a_client_who_does_not_read() throws InterruptedException {
     var answered = new Semaphore(0);
-    var observe = BlockingMethods.method(ElectionGrpc.getObserveMethod(), InProcessCalls.uncounted(List.of()),
+    var observe = BlockingMethods.method(ElectionGrpc.getObserveMethod(), InProcessCalls.withoutMetrics(List.of()),
         (_, _, answers) -> {
           answers.accept(LeaderResponse.getDefaultInstance());
           answered.release();

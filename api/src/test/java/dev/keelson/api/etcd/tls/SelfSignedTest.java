@@ -15,7 +15,7 @@ final class SelfSignedTest {
   /** GnuTLS needs that. */
   @Test
   void the_key_contains_its_public_half(@TempDir Path directory) throws Exception {
-    var files = SelfSigned.in(directory, List.of("localhost"), 1, Instant.parse("2027-01-01T00:00:00Z"));
+    var files = SelfSigned.loadOrGenerate(directory, List.of("localhost"), 1, Instant.parse("2027-01-01T00:00:00Z"));
     var key = PemFiles.key(files.key());
     var certificate = PemFiles.certificates(files.certificate()).getFirst();
     PemFiles.requirePair(certificate, key);

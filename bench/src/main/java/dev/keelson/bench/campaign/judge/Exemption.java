@@ -26,7 +26,7 @@ public enum Exemption {
   /** A UDP flow stays with a terminating pod, as a connection does, and moves only when the pod's exit is reported. */
   FLOW;
 
-  public String word() {
+  public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -20,7 +20,7 @@ final class FencingRule {
   /** The duration of a Lease. Only faults within this time can justify a kill. */
   private static final long LEASE = 35_000;
   /** The manual promises that a fenced pod survives 20 s. The rest is for finding a server again. */
-  private static final long HARMLESS = 15_000;
+  private static final long SURVIVABLE_MILLIS = 15_000;
   /** A writer that appends this close to the end is still running. */
   private static final long MARGIN = 2_000;
   private static final Set<Kind> STOP_PODS = Set.of(Kind.POWER, Kind.SHUTDOWN, Kind.HALT, Kind.DRAIN, Kind.DISK_FULL);
@@ -64,10 +64,10 @@ final class FencingRule {
     for (var writer : writers) {
       var last = writer.getLast();
       if (history.begin <= last.time() && last.time() + MARGIN < history.end && !wasStoppedByFault(last)
-          && impairment(last) < HARMLESS) {
+          && impairedMillis(last) < SURVIVABLE_MILLIS) {
         found.add(new Violation(Rule.NEEDLESS_KILL, last.time(), last.time(),
             "the writer on m%d stopped, although its node was impaired for only %s of the last %s"
-                .formatted(last.machine(), seconds(impairment(last)), seconds(LEASE))));
+                .formatted(last.machine(), seconds(impairedMillis(last)), seconds(LEASE))));
       }
     }
     return found;
@@ -78,10 +78,11 @@ final class FencingRule {
     return records.spans().stream()
         .filter(span -> span.machine() == last.machine() && span.overlaps(last.time() - MARGIN, last.time() + MARGIN))
         .anyMatch(span -> STOP_PODS.contains(span.kind())
-            || ((span.kind() == Kind.PAUSE || span.kind() == Kind.HANG) && span.end() - span.begin() >= HARMLESS));
+            || ((span.kind() == Kind.PAUSE || span.kind() == Kind.HANG)
+                && span.end() - span.begin() >= SURVIVABLE_MILLIS));
   }
 
-  private long impairment(Append last) {
+  private long impairedMillis(Append last) {
     int node = last.machine();
     var moments = List.copyOf(history.between(last.time() - LEASE, last.time()));
     long sum = 0;

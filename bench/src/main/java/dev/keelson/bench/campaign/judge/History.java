@@ -9,22 +9,22 @@ import java.util.TreeMap;
 
 /** The cluster's state at each census, from the beginning of the first episode to the end of the last. */
 final class History {
-  private final NavigableMap<Long, Moment> moments = new TreeMap<>();
+  private final NavigableMap<Long, ObservedState> moments = new TreeMap<>();
   final long begin;
   final long end;
 
   History(Records records) {
-    Moment.allOf(records).forEach(moment -> moments.put(moment.time(), moment));
+    ObservedState.allOf(records).forEach(moment -> moments.put(moment.time(), moment));
     begin = records.episodes().getFirst().begin();
     end = records.episodes().getLast().end();
   }
 
-  Collection<Moment> all() {
+  Collection<ObservedState> all() {
     return between(begin, end);
   }
 
   /** Returns the moments in a range and the nearest on each side, since a change can occur anywhere between two. */
-  Collection<Moment> between(long from, long to) {
+  Collection<ObservedState> between(long from, long to) {
     var first = moments.floorKey(from);
     var last = moments.ceilingKey(to);
     return moments.subMap(first == null ? from : first, true, last == null ? to : last, true).values();

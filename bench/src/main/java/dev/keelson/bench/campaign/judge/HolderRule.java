@@ -64,7 +64,7 @@ final class HolderRule {
         .anyMatch(moment -> holders.machines().stream().anyMatch(moment::isAlone) && haveEndpoints(holders, moment));
   }
 
-  static boolean haveEndpoints(Holders holders, Moment moment) {
+  static boolean haveEndpoints(Holders holders, ObservedState moment) {
     return holders.machines().stream().allMatch(holder -> moment.census().replicas().stream()
         .anyMatch(replica -> holders.app().equals(Optional.of(replica.app())) && moment.reaches(holder, replica)));
   }

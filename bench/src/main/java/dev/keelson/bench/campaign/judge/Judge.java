@@ -20,7 +20,7 @@ public final class Judge {
   public static final List<String> ADDRESSES = List.of("10.0.0.100", "10.0.0.200", "10.0.0.201");
 
   /** An observer that is silent for this long may have missed a violation. */
-  private static final long BLIND = 10_000;
+  private static final long MAX_GAP_MILLIS = 10_000;
 
   private Judge() {}
 
@@ -62,7 +62,7 @@ public final class Judge {
         .reduce((_, later) -> later).map(last -> last.isHealthy() ? List.<String>of() : List.of(last.problems()))
         .ifPresentOrElse(obstacles::addAll, () -> obstacles.add("keelson status gave no result"));
     records.censuses().stream().filter(census -> census.time() <= episode.end()).reduce((_, later) -> later)
-        .map(census -> Recovery.obstacles(Records.nodes(records.witness()), census, records.requests()))
+        .map(census -> Recovery.openProblems(Records.nodes(records.witness()), census, records.requests()))
         .ifPresent(obstacles::addAll);
     long took = episode.end() - episode.healed();
     return obstacles.isEmpty() && took <= limits.recovery() ? Optional.empty()
@@ -81,7 +81,8 @@ public final class Judge {
       }
     }
     for (var episode : records.episodes()) {
-      if (records.appends().stream().map(Append::time).noneMatch(time -> Math.abs(episode.end() - time) < BLIND)) {
+      if (records.appends().stream().map(Append::time)
+          .noneMatch(time -> Math.abs(episode.end() - time) < MAX_GAP_MILLIS)) {
         found.add(new Violation(Rule.UNCHECKED, episode.end(), episode.end(), "the fenced pod does not write"));
       }
     }
@@ -94,7 +95,7 @@ public final class Judge {
     all.addLast(history.end);
     var found = new ArrayList<Violation>();
     for (int i = 1; i < all.size(); i++) {
-      if (all.get(i) - all.get(i - 1) > BLIND) {
+      if (all.get(i) - all.get(i - 1) > MAX_GAP_MILLIS) {
         found.add(new Violation(Rule.UNCHECKED, all.get(i - 1), all.get(i), "the " + what + " were not observed"));
       }
     }

@@ -23,7 +23,7 @@ final class ReplacementRule {
         var last = shortage.getLast();
         if (last.time() - from > limit) {
           found.add(new Violation(Rule.REPLACEMENT, from, last.time(), "%s had %d of %d reachable replicas for %s"
-              .formatted(app.word(), reachable(last, app), app.replicas, seconds(last.time() - from)),
+              .formatted(app.keyword(), reachable(last, app), app.replicas, seconds(last.time() - from)),
               ShortageExemptions.of(shortage, app, limit)));
         }
       }
@@ -31,13 +31,13 @@ final class ReplacementRule {
     return found;
   }
 
-  private static List<List<Moment>> shortages(History history, App app) {
-    var all = new ArrayList<List<Moment>>();
-    var current = new ArrayList<Moment>();
+  private static List<List<ObservedState>> shortages(History history, App app) {
+    var all = new ArrayList<List<ObservedState>>();
+    var current = new ArrayList<ObservedState>();
     for (var moment : history.all()) {
-      boolean isShort = reachable(moment, app) < app.replicas && !moment.refuges().isEmpty();
+      boolean isShort = reachable(moment, app) < app.replicas && !moment.usableNodes().isEmpty();
       if (!current.isEmpty() && (!isShort || reachable(moment, app) < reachable(current.getLast(), app)
-          || !moment.refuges().containsAll(current.getLast().refuges()))) {
+          || !moment.usableNodes().containsAll(current.getLast().usableNodes()))) {
         current = new ArrayList<>();
       }
       if (isShort) {
@@ -50,7 +50,7 @@ final class ReplacementRule {
     return all;
   }
 
-  private static long reachable(Moment moment, App app) {
+  private static long reachable(ObservedState moment, App app) {
     return moment.census().replicas().stream()
         .filter(replica -> replica.app() == app && moment.isReachable(replica.machine())).count();
   }

@@ -3,7 +3,7 @@ package dev.keelson.bench.campaign.judge;
 import dev.keelson.bench.campaign.plan.Kind;
 import dev.keelson.bench.campaign.record.Records.Holders;
 import dev.keelson.bench.campaign.record.Records.Request;
-import dev.keelson.bench.campaign.record.Stream;
+import dev.keelson.bench.campaign.record.RequestStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -17,15 +17,15 @@ final class RequestExemptions {
 
   private final History history;
   private final List<Holders> holders;
-  private final Views views;
+  private final EndpointModel views;
   /** A flow stays with a pod until its exit is known, so it needs the API for longer than a new connection does. */
-  private final Views viewsOfFlows;
+  private final EndpointModel viewsOfFlows;
 
   RequestExemptions(History history, List<Holders> holders) {
     this.history = history;
     this.holders = holders;
-    this.views = new Views(history, 0);
-    this.viewsOfFlows = new Views(history, LAME_DUCK);
+    this.views = new EndpointModel(history, 0);
+    this.viewsOfFlows = new EndpointModel(history, LAME_DUCK);
   }
 
   Optional<Exemption> of(Request request, long grace) {
@@ -53,27 +53,27 @@ final class RequestExemptions {
     if (history.between(from, to).stream().anyMatch(moment -> missesFault(moment, stream.client()))) {
       return Optional.of(Exemption.UPGRADE);
     }
-    return Optional.of(Exemption.FLOW).filter(_ -> stream.isDatagrams()
+    return Optional.of(Exemption.FLOW).filter(_ -> stream.isUdp()
         && (history.hasStopped(app, from - LAME_DUCK, to)
             || viewsOfFlows.wereOutdated(stream.client(), used, app, from, to)));
   }
 
   /** Whether there is a fault to which the client's node cannot react. Any node may be needed for an outside client. */
-  private static boolean missesFault(Moment moment, int client) {
+  private static boolean missesFault(ObservedState moment, int client) {
     return moment.has(0, Kind.UPGRADE)
         && moment.faults().stream().anyMatch(fault -> fault.kind().scope != Kind.Scope.OPERATION)
-        && moment.nodes().stream().filter(node -> client == Stream.OUTSIDE || client == node)
+        && moment.nodes().stream().filter(node -> client == RequestStream.OUTSIDE || client == node)
             .anyMatch(node -> moment.runs(node) && !moment.census().agents().contains(node));
   }
 
   private static boolean wasReset(Request request) {
-    return request.stream().isKept() && request.detail().contains("reset");
+    return request.stream().isKeepAlive() && request.detail().contains("reset");
   }
 
   /** Returns the holders of an outside request's address at about the time of the request. */
   private List<Holders> near(Request request) {
     var stream = request.stream();
-    return holders.stream().filter(round -> stream.client() == Stream.OUTSIDE
+    return holders.stream().filter(round -> stream.client() == RequestStream.OUTSIDE
         && Math.abs(round.time() - request.time()) <= NEAR_MOVE
         && stream.app().equals(round.app())).toList();
   }
@@ -82,7 +82,7 @@ final class RequestExemptions {
   private boolean wasSplit(Request request, Holders round) {
     return history.between(round.time(), round.time()).stream()
         .filter(moment -> moment.nodes().stream()
-            .anyMatch(node -> moment.isAlone(node) && moment.connects(Stream.OUTSIDE, node, false)))
+            .anyMatch(node -> moment.isAlone(node) && moment.connects(RequestStream.OUTSIDE, node, false)))
         .anyMatch(moment -> wasReset(request) ? round.machines().size() > 1
             : request.detail().contains("refused") && !HolderRule.haveEndpoints(round, moment));
   }

@@ -7,7 +7,7 @@ import dev.keelson.bench.campaign.judge.Violation.Rule;
 import dev.keelson.bench.campaign.plan.Kind;
 import dev.keelson.bench.campaign.record.Records;
 import dev.keelson.bench.campaign.record.Records.Request;
-import dev.keelson.bench.campaign.record.Stream;
+import dev.keelson.bench.campaign.record.RequestStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
@@ -43,7 +43,7 @@ final class RequestRule {
   List<Violation> check() {
     var found = new ArrayList<Violation>();
     var exemptions = new RequestExemptions(history, records.holders());
-    for (var stream : Stream.all(Records.nodes(records.witness()))) {
+    for (var stream : RequestStream.all(Records.nodes(records.witness()))) {
       var requests = records.requests().stream().filter(request -> request.stream().equals(stream)).toList();
       unexcused(stream, requests).stream()
           .collect(groupingBy(request -> exemptions.of(request, grace(stream))))
@@ -63,22 +63,22 @@ final class RequestRule {
         "%s: %d of %d failed%s (%s)".formatted(last.stream(), failures.size(), sent, until, last.detail()), exemption);
   }
 
-  private long grace(Stream stream) {
-    return limits.requests() + (stream.isKept() ? RETRANSMISSION : 0);
+  private long grace(RequestStream stream) {
+    return limits.requests() + (stream.isKeepAlive() ? RETRANSMISSION : 0);
   }
 
-  private List<Request> unexcused(Stream stream, List<Request> requests) {
+  private List<Request> unexcused(RequestStream stream, List<Request> requests) {
     var found = new ArrayList<Request>();
-    for (var life : Runs.of(requests, Request::time, SILENCE)) {
+    for (var session : Runs.of(requests, Request::time, SILENCE)) {
       int inARow = 0;
-      for (var request : life) {
+      for (var request : session) {
         inARow = request.ok() ? 0 : inARow + 1;
         long from = request.time() - grace(stream);
         long to = request.time() + TIMEOUT;
-        if (!request.ok() && history.contains(request.time()) && life.getFirst().time() < from
+        if (!request.ok() && history.contains(request.time()) && session.getFirst().time() < from
             && changes.subSet(from, true, to, true).isEmpty() && couldBeServed(stream, from, to)
             && (inARow > LOST_IN_A_ROW || !isLossy(stream, from, to))
-            && !(inARow == 1 && stream.isKept() && hasReplicaStopped(stream, from, to))) {
+            && !(inARow == 1 && stream.isKeepAlive() && hasReplicaStopped(stream, from, to))) {
           found.add(request);
         }
       }
@@ -87,16 +87,16 @@ final class RequestRule {
   }
 
   /** A pod that stops, as in a rollout, closes its connections. Their clients notice that with one request. */
-  private boolean hasReplicaStopped(Stream stream, long from, long to) {
+  private boolean hasReplicaStopped(RequestStream stream, long from, long to) {
     return stream.app().filter(app -> history.hasStopped(app, from, to)).isPresent();
   }
 
-  private boolean isLossy(Stream stream, long from, long to) {
-    return stream.app().isPresent() && history.between(from, to).stream().anyMatch(Moment::hasLoss);
+  private boolean isLossy(RequestStream stream, long from, long to) {
+    return stream.app().isPresent() && history.between(from, to).stream().anyMatch(ObservedState::hasLoss);
   }
 
   /** Whether one replica was healthy and within the client's reach for all of this time. */
-  private boolean couldBeServed(Stream stream, long from, long to) {
+  private boolean couldBeServed(RequestStream stream, long from, long to) {
     var moments = history.between(from, to);
     return stream.app().map(app -> moments.stream().limit(1).flatMap(first -> first.census().replicas().stream())
             .anyMatch(replica -> replica.app() == app

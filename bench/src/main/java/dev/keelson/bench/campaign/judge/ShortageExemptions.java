@@ -19,7 +19,7 @@ final class ShortageExemptions {
   private ShortageExemptions() {}
 
   /** After a hang ends, the normal limit applies again. */
-  static Optional<Exemption> of(List<Moment> shortage, App app, long limit) {
+  static Optional<Exemption> of(List<ObservedState> shortage, App app, long limit) {
     long recent = shortage.getFirst().time() - STALL_REPORT;
     if (explains(shortage, app, limit, fault -> fault.kind() == Kind.HANG)) {
       return Optional.of(Exemption.HANG);
@@ -27,7 +27,7 @@ final class ShortageExemptions {
     if (app == App.FENCED && mayHaveRenewedLate(shortage, limit)) {
       return Optional.of(Exemption.LATE);
     }
-    if (shortage.stream().anyMatch(Moment::hasLoss)
+    if (shortage.stream().anyMatch(ObservedState::hasLoss)
         && shortage.getLast().time() - shortage.getFirst().time() <= limit + RETRANSMISSIONS) {
       return Optional.of(Exemption.LOSS);
     }
@@ -37,18 +37,18 @@ final class ShortageExemptions {
   }
 
   /** Whether a silent node has begun to send again without receiving. The limit then counts from that moment. */
-  private static boolean mayHaveRenewedLate(List<Moment> shortage, long limit) {
+  private static boolean mayHaveRenewedLate(List<ObservedState> shortage, long limit) {
     return shortage.getFirst().nodes().stream().anyMatch(node -> shortage.stream()
         .dropWhile(moment -> !isSilent(moment, node)).dropWhile(moment -> isSilent(moment, node)).findFirst()
         .filter(sending -> sending.has(node, Kind.DEAF) && sending.time() - shortage.getFirst().time() <= FENCING
             && shortage.getLast().time() - sending.time() <= limit).isPresent());
   }
 
-  private static boolean isSilent(Moment moment, int node) {
+  private static boolean isSilent(ObservedState moment, int node) {
     return moment.has(node, Kind.PAUSE, Kind.ISOLATE, Kind.FLAP, Kind.LINK, Kind.MUTE);
   }
 
-  private static boolean explains(List<Moment> shortage, App app, long limit, Predicate<Span> hangs) {
+  private static boolean explains(List<ObservedState> shortage, App app, long limit, Predicate<Span> hangs) {
     long begin = shortage.getFirst().time();
     long end = shortage.getLast().time();
     var hung = shortage.stream().filter(moment -> moment.faults().stream().filter(hangs).map(Span::machine)

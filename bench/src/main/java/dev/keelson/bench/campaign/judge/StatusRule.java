@@ -17,7 +17,7 @@ public final class StatusRule {
   /** The cluster works during these faults, or repairs them by itself. */
   private static final Set<Kind> MAY_GO_UNREPORTED = Set.of(Kind.LOSS, Kind.FLAP, Kind.FIREWALL, Kind.DISK_DAMAGE);
   /** A fault must outlast the limit by this long before a missing result counts as a violation. */
-  private static final long ROOM = 25_000;
+  private static final long MARGIN_MILLIS = 25_000;
 
   private StatusRule() {}
 
@@ -35,8 +35,8 @@ public final class StatusRule {
           .ifPresent(status -> found.add(new Violation(Rule.STATUS, status.begin(), status.end(),
               "%s after '%s', keelson status on m%d said: %s %s".formatted(seconds(status.begin() - fault.injected()),
                   fault.name(), status.machine(), status.health(), status.problems()).strip())));
-      if (statuses.isEmpty() && fault.healing() - from >= ROOM
-          && history.between(from, fault.healing()).stream().allMatch(moment -> !moment.refuges().isEmpty())) {
+      if (statuses.isEmpty() && fault.healing() - from >= MARGIN_MILLIS
+          && history.between(from, fault.healing()).stream().allMatch(moment -> !moment.usableNodes().isEmpty())) {
         found.add(new Violation(Rule.UNCHECKED, from, fault.healing(),
             "keelson status gave no result during '" + fault.name() + "'"));
       }
@@ -49,7 +49,7 @@ public final class StatusRule {
     var name = Pattern.compile("\\b(m|10\\.0\\.0\\.)[" + fault.machine() + (fault.peer() > 0 ? fault.peer() : "")
         + "]\\b");
     return !status.isHealthy() && (name.matcher(status.problems()).find()
-        || history.between(status.begin() - Moment.SERVER_START, status.end()).stream()
+        || history.between(status.begin() - ObservedState.SERVER_START, status.end()).stream()
             .anyMatch(moment -> !moment.hasQuorum(status.machine())));
   }
 }

@@ -28,8 +28,8 @@ public final class Verdict {
       text.append("Episode %d at %s: %s; recovered in %s\n".formatted(i + 1, timeOfDay(episode.begin()),
           spans(records, episode), seconds(episode.end() - episode.healed())));
       violations.stream().filter(it -> from < it.from() && it.from() <= to).forEach(it -> text.append(
-          "  %s%s, %s: %s\n".formatted(it.exemption().map(why -> "(exempt: " + why.word() + ") ").orElse(""),
-              it.rule().word(), range(episode, it.from(), it.to()), it.text())));
+          "  %s%s, %s: %s\n".formatted(it.exemption().map(why -> "(exempt: " + why.label() + ") ").orElse(""),
+              it.rule().label(), range(episode, it.from(), it.to()), it.text())));
     }
     if (episodes.isEmpty()) {
       violations.forEach(it -> text.append(it.text()).append('\n'));

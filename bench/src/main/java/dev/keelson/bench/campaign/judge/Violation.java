@@ -10,7 +10,7 @@ public record Violation(Rule rule, long from, long to, String text, Optional<Exe
     /** The records do not suffice to check a rule. */
     UNCHECKED;
 
-    public String word() {
+    public String label() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
   }

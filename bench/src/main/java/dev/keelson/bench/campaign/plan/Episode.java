@@ -25,7 +25,8 @@ public record Episode(Role role, List<Step> steps) {
     if (parts.length < 2) {
       throw new IllegalArgumentException("'" + line + "' is not ROLE: STEP; STEP ...");
     }
-    return new Episode(Role.named(parts[0].strip()), Arrays.stream(parts[1].split(";", -1)).map(Step::parse).toList());
+    return new Episode(Role.ofKeyword(parts[0].strip()), Arrays.stream(parts[1].split(";", -1)).map(Step::parse)
+        .toList());
   }
 
   /** Returns the time until the last fault ends. */
@@ -35,6 +36,6 @@ public record Episode(Role role, List<Step> steps) {
 
   @Override
   public String toString() {
-    return role.word() + ": " + steps.stream().map(Step::toString).collect(Collectors.joining("; "));
+    return role.keyword() + ": " + steps.stream().map(Step::toString).collect(Collectors.joining("; "));
   }
 }

@@ -47,13 +47,13 @@ public enum Kind {
     this.description = description;
   }
 
-  public static Kind named(String word) {
-    return Arrays.stream(values()).filter(kind -> kind.word().equals(word)).findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("unknown fault '" + word + "'; choose from "
-            + Arrays.stream(values()).map(Kind::word).collect(Collectors.joining(", "))));
+  public static Kind ofKeyword(String keyword) {
+    return Arrays.stream(values()).filter(kind -> kind.keyword().equals(keyword)).findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("unknown fault '" + keyword + "'; choose from "
+            + Arrays.stream(values()).map(Kind::keyword).collect(Collectors.joining(", "))));
   }
 
-  public String word() {
+  public String keyword() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 

@@ -19,7 +19,7 @@ public final class Planner {
   /** Long enough for a boot of the others, and for the replacement of a fenced pod. */
   private static final int STAYS_OFF_SECONDS = 90;
   /** An upgrade takes about half a minute for each machine. */
-  private static final List<Integer> LATER_MACHINES = List.of(0, 0, 15, 30, 60);
+  private static final List<Integer> UPGRADE_OFFSETS = List.of(0, 0, 15, 30, 60);
 
   private final SplittableRandom random;
   private final boolean witness;
@@ -47,7 +47,7 @@ public final class Planner {
     }
     int blackoutAt = random.nextInt(8);
     for (int left = seconds; left > 0 && !faults.isEmpty(); ) {
-      var steps = faults.contains(Kind.POWER) && episodes.size() % 8 == blackoutAt ? blackout() : mixture();
+      var steps = faults.contains(Kind.POWER) && episodes.size() % 8 == blackoutAt ? blackout() : mixedFaults();
       steps.sort(Comparator.comparingInt(Step::start));
       episodes.add(new Episode(oneOf(ROLES), steps));
       left -= episodes.getLast().seconds() + RECOVERY_SECONDS;
@@ -68,17 +68,17 @@ public final class Planner {
   }
 
   /** One to three faults, of which each overlaps or follows the one before, and sometimes an operation. */
-  private List<Step> mixture() {
+  private List<Step> mixedFaults() {
     var steps = new ArrayList<Step>();
     int start = 0;
     if (!operations.isEmpty() && random.nextInt(5) < 2) {
       var operation = draw(operationDeck, operations);
-      steps.add(place(steps, 0, operation));
-      start = oneOf(DELAYS.subList(1, 4)) + (operation == Kind.UPGRADE ? oneOf(LATER_MACHINES) : 0);
+      steps.add(placeStep(steps, 0, operation));
+      start = oneOf(DELAYS.subList(1, 4)) + (operation == Kind.UPGRADE ? oneOf(UPGRADE_OFFSETS) : 0);
       operations.removeIf(kind -> kind == operation && kind == Kind.UPGRADE);
     }
     for (int count = oneOf(List.of(1, 2, 2, 2, 3)); count > 0 && !faults.isEmpty(); count--) {
-      var step = place(steps, start, draw(faultDeck, faults));
+      var step = placeStep(steps, start, draw(faultDeck, faults));
       steps.add(step);
       if (Plan.count(episodes, Kind.DISK_DAMAGE) + steps.stream().filter(it -> it.kind() == Kind.DISK_DAMAGE).count()
           == Plan.DAMAGES_MAX) {
@@ -91,7 +91,7 @@ public final class Planner {
   }
 
   /** Chooses a step's machines; the first step hits a. Delays the step while its machine has another fault. */
-  private Step place(List<Step> others, int start, Kind kind) {
+  private Step placeStep(List<Step> others, int start, Kind kind) {
     var candidates = shuffled(witness && kind.needsNode() ? List.of("a", "b") : List.of("a", "b", "c"));
     if (others.isEmpty() || random.nextInt(3) == 0) {
       Collections.swap(candidates, candidates.indexOf("a"), random.nextInt(Math.max(kind.machines, 1)));

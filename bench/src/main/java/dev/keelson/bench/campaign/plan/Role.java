@@ -19,13 +19,13 @@ public enum Role {
   M1,
   M2;
 
-  static Role named(String word) {
-    return Arrays.stream(values()).filter(role -> role.word().equals(word)).findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("unknown role '" + word + "'; choose from "
-            + Arrays.stream(values()).map(Role::word).collect(Collectors.joining(", "))));
+  static Role ofKeyword(String keyword) {
+    return Arrays.stream(values()).filter(role -> role.keyword().equals(keyword)).findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("unknown role '" + keyword + "'; choose from "
+            + Arrays.stream(values()).map(Role::keyword).collect(Collectors.joining(", "))));
   }
 
-  public String word() {
+  public String keyword() {
     return name().toLowerCase(Locale.ROOT);
   }
 }

@@ -15,10 +15,11 @@ public record Step(int start, int seconds, Kind kind, String machines) {
     if (!machines.matches("[abc]*") || machines.length() != kind.machines
         || machines.chars().distinct().count() != kind.machines) {
       throw new IllegalArgumentException(
-          kind.word() + " takes " + kind.machines + " of the letters a, b and c, not '" + machines + "'");
+          kind.keyword() + " takes " + kind.machines + " of the letters a, b and c, not '" + machines + "'");
     }
     if (kind.hasDuration() != (seconds > 0)) {
-      throw new IllegalArgumentException(kind.word() + (kind.hasDuration() ? " needs a" : " takes no") + " duration");
+      throw new IllegalArgumentException(kind.keyword() + (kind.hasDuration() ? " needs a" : " takes no")
+          + " duration");
     }
     if (kind == Kind.UPGRADE && start != 0) {
       throw new IllegalArgumentException("upgrade must start at 0");
@@ -31,7 +32,7 @@ public record Step(int start, int seconds, Kind kind, String machines) {
       throw new IllegalArgumentException("'" + text.strip() + "' is not START[+SECONDS] KIND [MACHINES]");
     }
     return new Step(Integer.parseInt(parts.group(1)), parts.group(2) == null ? 0 : Integer.parseInt(parts.group(2)),
-        Kind.named(parts.group(3)), parts.group(4) == null ? "" : parts.group(4));
+        Kind.ofKeyword(parts.group(3)), parts.group(4) == null ? "" : parts.group(4));
   }
 
   public int end() {
@@ -50,6 +51,6 @@ public record Step(int start, int seconds, Kind kind, String machines) {
 
   @Override
   public String toString() {
-    return (start + (seconds > 0 ? "+" + seconds : "") + " " + kind.word() + " " + machines).strip();
+    return (start + (seconds > 0 ? "+" + seconds : "") + " " + kind.keyword() + " " + machines).strip();
   }
 }

@@ -14,11 +14,11 @@ public enum App {
     this.replicas = replicas;
   }
 
-  public static App named(String word) {
-    return valueOf(word.toUpperCase(Locale.ROOT));
+  public static App ofKeyword(String keyword) {
+    return valueOf(keyword.toUpperCase(Locale.ROOT));
   }
 
-  public String word() {
+  public String keyword() {
     return name().toLowerCase(Locale.ROOT);
   }
 }

@@ -47,14 +47,14 @@ public record Records(
           rest.stream().filter(word -> word.matches("\\d")).map(Integer::valueOf).toList(),
           rest.stream().filter(word -> word.matches("a\\d")).map(word -> Integer.valueOf(word.substring(1))).toList(),
           rest.stream().filter(word -> word.contains(":")).map(word -> word.split(":", -1))
-              .map(parts -> new Replica(App.named(parts[0]), Integer.parseInt(parts[1]), parts[2])).toList());
+              .map(parts -> new Replica(App.ofKeyword(parts[0]), Integer.parseInt(parts[1]), parts[2])).toList());
     }
 
     public String line() {
       var line = new StringBuilder().append(time);
       servers.forEach(server -> line.append(' ').append(server));
       agents.forEach(agent -> line.append(" a").append(agent));
-      replicas.forEach(it -> line.append(" %s:%d:%s".formatted(it.app.word(), it.machine, it.process)));
+      replicas.forEach(it -> line.append(" %s:%d:%s".formatted(it.app.keyword(), it.machine, it.process)));
       return line.toString();
     }
   }
@@ -68,10 +68,10 @@ public record Records(
    * @param time when it was sent
    * @param detail the node that responded, or the error
    */
-  public record Request(long time, Stream stream, boolean ok, String detail) {
+  public record Request(long time, RequestStream stream, boolean ok, String detail) {
     static Request parse(String[] words) {
-      int client = words[1].equals("outside") ? Stream.OUTSIDE : number(words[1]);
-      return new Request(Long.parseLong(words[0]), new Stream(client, words[2].intern()), words[3].equals("ok"),
+      int client = words[1].equals("outside") ? RequestStream.OUTSIDE : number(words[1]);
+      return new Request(Long.parseLong(words[0]), new RequestStream(client, words[2].intern()), words[3].equals("ok"),
           rest(words, 5).intern());
     }
   }

@@ -9,12 +9,12 @@ import dev.keelson.bench.campaign.plan.Kind;
  */
 public record Span(Kind kind, int machine, int peer, long begin, long injected, long healing, long end) {
   static Span parse(String[] words) {
-    return new Span(Kind.named(words[4]), Integer.parseInt(words[5]), Integer.parseInt(words[6]),
+    return new Span(Kind.ofKeyword(words[4]), Integer.parseInt(words[5]), Integer.parseInt(words[6]),
         Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3]));
   }
 
   public String line() {
-    return "%d %d %d %d %s %d %d".formatted(begin, injected, healing, end, kind.word(), machine, peer);
+    return "%d %d %d %d %s %d %d".formatted(begin, injected, healing, end, kind.keyword(), machine, peer);
   }
 
   public boolean overlaps(long from, long to) {
@@ -26,6 +26,6 @@ public record Span(Kind kind, int machine, int peer, long begin, long injected, 
   }
 
   public static String name(Kind kind, int machine, int peer) {
-    return kind.word() + (machine > 0 ? " m" + machine : "") + (peer > 0 ? " m" + peer : "");
+    return kind.keyword() + (machine > 0 ? " m" + machine : "") + (peer > 0 ? " m" + peer : "");
   }
 }

@@ -12,7 +12,7 @@ import static dev.keelson.bench.campaign.judge.Violation.Rule.UNCHECKED;
 import static dev.keelson.bench.campaign.record.App.FENCED;
 import static dev.keelson.bench.campaign.record.App.SINGLE;
 import static dev.keelson.bench.campaign.record.App.SPREAD;
-import static dev.keelson.bench.campaign.record.Stream.OUTSIDE;
+import static dev.keelson.bench.campaign.record.RequestStream.OUTSIDE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

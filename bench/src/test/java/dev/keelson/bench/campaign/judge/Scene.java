@@ -12,8 +12,8 @@ import dev.keelson.bench.campaign.record.Records.Replica;
 import dev.keelson.bench.campaign.record.Records.Request;
 import dev.keelson.bench.campaign.record.Records.Status;
 import dev.keelson.bench.campaign.record.Records.Writes;
+import dev.keelson.bench.campaign.record.RequestStream;
 import dev.keelson.bench.campaign.record.Span;
-import dev.keelson.bench.campaign.record.Stream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -47,7 +47,7 @@ final class Scene {
     this.witness = witness;
     for (long time = -10_000; time <= millis(END); time += Judge.CENSUS_MILLIS) {
       censuses.add(new Census(time, List.of(1, 2, 3), Records.nodes(witness), List.of()));
-      for (var stream : Stream.all(Records.nodes(witness))) {
+      for (var stream : RequestStream.all(Records.nodes(witness))) {
         requests.add(new Request(time, stream, true, "m1"));
       }
       for (var address : Judge.ADDRESSES) {
@@ -84,13 +84,13 @@ final class Scene {
   }
 
   Scene fails(int client, String name, Predicate<Long> when) {
-    requests.replaceAll(it -> it.stream().equals(new Stream(client, name)) && when.test(it.time())
+    requests.replaceAll(it -> it.stream().equals(new RequestStream(client, name)) && when.test(it.time())
         ? new Request(it.time(), it.stream(), false, "No response") : it);
     return this;
   }
 
   Scene isReset(int client, String name, double time) {
-    requests.replaceAll(it -> it.stream().equals(new Stream(client, name)) && it.time() == millis(time)
+    requests.replaceAll(it -> it.stream().equals(new RequestStream(client, name)) && it.time() == millis(time)
         ? new Request(it.time(), it.stream(), false, "Connection reset by peer") : it);
     return this;
   }

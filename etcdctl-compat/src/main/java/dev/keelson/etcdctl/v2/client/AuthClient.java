@@ -1,9 +1,9 @@
 package dev.keelson.etcdctl.v2.client;
 
 import dev.keelson.base.GoJson;
-import dev.keelson.etcdctl.v2.http.HttpAnswer;
 import dev.keelson.etcdctl.v2.http.HttpRequest;
 import dev.keelson.etcdctl.v2.http.RequestTimeouts;
+import dev.keelson.etcdctl.v2.http.V2Response;
 import dev.keelson.etcdctl.v2.json.Json;
 import dev.keelson.etcdctl.v2.json.JsonException;
 import dev.keelson.etcdctl.v2.json.JsonReader;
@@ -32,11 +32,11 @@ public final class AuthClient {
 
   /** Returns all roles. An error reports only the HTTP status. */
   public Json roles() throws ClientException {
-    var answer = cluster.ask(HttpRequest.get(AUTH + "/roles"), timeout.get());
-    if (answer.status() != 200) {
-      throw new ClientException.Wrong("unexpected status code " + answer.status());
+    var response = cluster.send(HttpRequest.get(AUTH + "/roles"), timeout.get());
+    if (response.status() != 200) {
+      throw new ClientException.Invalid("unexpected status code " + response.status());
     }
-    return read(answer);
+    return read(response);
   }
 
   /** Returns the JSON at a path such as {@code /users}. */
@@ -54,8 +54,8 @@ public final class AuthClient {
   }
 
   /** The path of a user or a role. */
-  public static String named(String collection, String name) {
-    return "/" + collection + "/" + Queries.path(name);
+  public static String pathOf(String collection, String name) {
+    return "/" + collection + "/" + QueryBuilder.encodePath(name);
   }
 
   public static List<String> names(Json list, String collection, String field) {
@@ -64,19 +64,19 @@ public final class AuthClient {
         .toList();
   }
 
-  private HttpAnswer call(HttpRequest request) throws ClientException {
-    var answer = cluster.ask(request, timeout.get());
-    if (answer.status() != 200 && answer.status() != 201) {
-      throw new ClientException.Wrong(read(answer).field("message").text());
+  private V2Response call(HttpRequest request) throws ClientException {
+    var response = cluster.send(request, timeout.get());
+    if (response.status() != 200 && response.status() != 201) {
+      throw new ClientException.Invalid(read(response).field("message").text());
     }
-    return answer;
+    return response;
   }
 
-  private static Json read(HttpAnswer answer) throws ClientException {
+  private static Json read(V2Response response) throws ClientException {
     try {
-      return JsonReader.read(answer.body());
+      return JsonReader.read(response.body());
     } catch (JsonException malformed) {
-      throw new ClientException.Wrong(malformed.text());
+      throw new ClientException.Invalid(malformed.text());
     }
   }
 }

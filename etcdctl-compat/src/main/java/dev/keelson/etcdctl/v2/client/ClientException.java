@@ -17,7 +17,7 @@ public abstract sealed class ClientException extends Exception {
   }
 
   /** Whether this is a connection failure, which aborts a command at once. */
-  public boolean isConnection() {
+  public boolean isConnectionFailure() {
     return false;
   }
 
@@ -36,10 +36,10 @@ public abstract sealed class ClientException extends Exception {
   }
 
   /** An invalid or unsuccessful response, or an invalid endpoint. */
-  public static final class Wrong extends ClientException {
+  public static final class Invalid extends ClientException {
     @Serial private static final long serialVersionUID = 1;
 
-    Wrong(String text) {
+    Invalid(String text) {
       super(text);
     }
   }
@@ -66,7 +66,7 @@ public abstract sealed class ClientException extends Exception {
     }
 
     @Override
-    public boolean isConnection() {
+    public boolean isConnectionFailure() {
       return kind == HttpException.Kind.CONNECTION;
     }
   }
@@ -91,8 +91,8 @@ public abstract sealed class ClientException extends Exception {
     }
 
     @Override
-    public boolean isConnection() {
-      return causes.stream().allMatch(ClientException::isConnection);
+    public boolean isConnectionFailure() {
+      return causes.stream().allMatch(ClientException::isConnectionFailure);
     }
 
     @Override

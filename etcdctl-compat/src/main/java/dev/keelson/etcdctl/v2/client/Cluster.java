@@ -1,11 +1,11 @@
 package dev.keelson.etcdctl.v2.client;
 
 import dev.keelson.etcdctl.v2.http.Endpoint;
-import dev.keelson.etcdctl.v2.http.HttpAnswer;
 import dev.keelson.etcdctl.v2.http.HttpCaller;
 import dev.keelson.etcdctl.v2.http.HttpException;
 import dev.keelson.etcdctl.v2.http.HttpRequest;
 import dev.keelson.etcdctl.v2.http.RequestTimeouts;
+import dev.keelson.etcdctl.v2.http.V2Response;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -29,7 +29,7 @@ public final class Cluster {
 
   /** Credentials for basic authentication. An empty name means none. */
   public record Login(String user, String password) {
-    public static final Login NOBODY = new Login("", "");
+    public static final Login ANONYMOUS = new Login("", "");
 
     HttpRequest sign(HttpRequest request) {
       if (user.isEmpty()) {
@@ -49,7 +49,7 @@ public final class Cluster {
   }
 
   /** Replaces the endpoints, but keeps preferring the current one if it is among them. */
-  public void use(List<String> urls) throws ClientException {
+  public void setEndpoints(List<String> urls) throws ClientException {
     if (urls.isEmpty()) {
       throw new ClientException.NoEndpoints();
     }
@@ -60,11 +60,11 @@ public final class Cluster {
         parsed.add(Endpoint.parse(url));
       }
     } catch (HttpException malformed) {
-      throw new ClientException.Wrong(malformed.text());
+      throw new ClientException.Invalid(malformed.text());
     }
     Collections.shuffle(parsed, random);
     endpoints = List.copyOf(parsed);
-    pinned = Math.max(0, texts().indexOf(before));
+    pinned = Math.max(0, urls().indexOf(before));
   }
 
   /** Whether any endpoint has TLS. */
@@ -72,28 +72,28 @@ public final class Cluster {
     return endpoints.stream().anyMatch(Endpoint::isSecure);
   }
 
-  public List<String> texts() {
+  public List<String> urls() {
     return endpoints.stream().map(Endpoint::text).toList();
   }
 
   /** Sends a request that is safe to repeat, and tries each endpoint in turn. */
-  HttpAnswer ask(HttpRequest request, RequestTimeouts timeout) throws ClientException {
-    return ask(request, timeout, true);
+  V2Response send(HttpRequest request, RequestTimeouts timeout) throws ClientException {
+    return send(request, timeout, true);
   }
 
   /** Sends a request that must not be repeated. Tries further endpoints only while it is certainly unsent. */
-  HttpAnswer askUntilSent(HttpRequest request, RequestTimeouts timeout) throws ClientException {
-    return ask(request, timeout, false);
+  V2Response sendAtMostOnce(HttpRequest request, RequestTimeouts timeout) throws ClientException {
+    return send(request, timeout, false);
   }
 
-  private HttpAnswer ask(HttpRequest request, RequestTimeouts timeout, boolean repeatable) throws ClientException {
+  private V2Response send(HttpRequest request, RequestTimeouts timeout, boolean repeatable) throws ClientException {
     var failures = new ArrayList<ClientException>();
     for (int i = 0; i < endpoints.size(); i++) {
       var number = (pinned + i) % endpoints.size();
       try {
-        var answer = askOne(endpoints.get(number), request, timeout);
+        var response = sendTo(endpoints.get(number), request, timeout);
         pinned = number;
-        return answer;
+        return response;
       } catch (ClientException.Unreachable failed) {
         if (failed.kind() == HttpException.Kind.DEADLINE) {
           throw failed;
@@ -102,7 +102,7 @@ public final class Cluster {
         if (!repeatable && !failed.isUnsent()) {
           break;
         }
-      } catch (ClientException.Wrong refused) {
+      } catch (ClientException.Invalid refused) {
         failures.add(refused);
         if (!repeatable) {
           break;
@@ -113,31 +113,31 @@ public final class Cluster {
   }
 
   /** Sends a request to one endpoint only. After a failure, the next request uses the next endpoint. */
-  HttpAnswer askOnce(HttpRequest request, RequestTimeouts timeout) throws ClientException {
+  V2Response sendToCurrent(HttpRequest request, RequestTimeouts timeout) throws ClientException {
     try {
-      return askOne(endpoints.get(pinned), request, timeout);
+      return sendTo(endpoints.get(pinned), request, timeout);
     } catch (ClientException failed) {
       pinned = (pinned + 1) % endpoints.size();
       throw failed;
     }
   }
 
-  private HttpAnswer askOne(Endpoint endpoint, HttpRequest request, RequestTimeouts timeout) throws ClientException {
+  private V2Response sendTo(Endpoint endpoint, HttpRequest request, RequestTimeouts timeout) throws ClientException {
     curl.accept("curl -X " + request.method() + " " + endpoint.text() + request.target()
         + (request.hasBody() ? " -d \"" + request.body() + "\"" : ""));
     try {
-      var answer = caller.call(endpoint, login.sign(below(endpoint, request)), timeout);
-      if (answer.isServerError()) {
-        throw new ClientException.Wrong("client: etcd member " + endpoint.text() + whatIsWrong(answer.status()));
+      var response = caller.call(endpoint, login.sign(withEndpointPath(endpoint, request)), timeout);
+      if (response.isServerError()) {
+        throw new ClientException.Invalid("client: etcd member " + endpoint.text() + describeStatus(response.status()));
       }
-      return answer;
+      return response;
     } catch (HttpException failed) {
       throw new ClientException.Unreachable(failed);
     }
   }
 
   /** Prepends the endpoint's path, which it may have behind a proxy. */
-  private static HttpRequest below(Endpoint endpoint, HttpRequest request) {
+  private static HttpRequest withEndpointPath(Endpoint endpoint, HttpRequest request) {
     var path = endpoint.path();
     if (path.isEmpty() || path.equals("/")) {
       return request;
@@ -145,7 +145,7 @@ public final class Cluster {
     return new HttpRequest(request.method(), path + request.target(), request.headers(), request.body());
   }
 
-  private static String whatIsWrong(int status) {
+  private static String describeStatus(int status) {
     return switch (status) {
       case 500, 503 -> " has no leader";
       case 501 -> " returns server error [Not Implemented]";

@@ -1,7 +1,7 @@
 package dev.keelson.etcdctl.v2.client;
 
 import dev.keelson.base.GoJson;
-import dev.keelson.etcdctl.v2.http.HttpAnswer;
+import dev.keelson.etcdctl.v2.http.V2Response;
 import dev.keelson.etcdctl.v2.json.Json;
 import dev.keelson.etcdctl.v2.json.JsonException;
 import dev.keelson.etcdctl.v2.json.JsonReader;
@@ -16,21 +16,21 @@ public record KeyEvent(String action, Node node, Optional<Node> before, String i
   private static final String INVALID =
       "client: response is invalid json. The endpoint is probably not valid etcd cluster endpoint";
 
-  static KeyEvent of(HttpAnswer answer) throws ClientException {
-    var json = json(answer);
-    if (answer.status() != 200 && answer.status() != 201) {
+  static KeyEvent of(V2Response response) throws ClientException {
+    var json = json(response);
+    if (response.status() != 200 && response.status() != 201) {
       throw refusal(json);
     }
     var before = json.field("prevNode");
     return new KeyEvent(json.field("action").text(), Node.of(json.field("node")),
-        before.isNothing() ? Optional.empty() : Optional.of(Node.of(before)), answer.header("x-etcd-index"));
+        before.isNull() ? Optional.empty() : Optional.of(Node.of(before)), response.header("x-etcd-index"));
   }
 
-  private static Json json(HttpAnswer answer) throws ClientException {
+  private static Json json(V2Response response) throws ClientException {
     try {
-      return JsonReader.read(answer.body());
+      return JsonReader.read(response.body());
     } catch (JsonException malformed) {
-      throw new ClientException.Wrong(INVALID);
+      throw new ClientException.Invalid(INVALID);
     }
   }
 

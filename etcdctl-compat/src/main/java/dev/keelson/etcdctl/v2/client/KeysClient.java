@@ -13,11 +13,11 @@ public final class KeysClient {
   private final Supplier<RequestTimeouts> timeout;
 
   /** The preconditions of a change. Empty and zero values are not checked. */
-  public record Expected(String value, String index, Optional<Boolean> exists) {
-    public static final Expected ANYTHING = new Expected("", "0", Optional.empty());
+  public record Preconditions(String value, String index, Optional<Boolean> exists) {
+    public static final Preconditions NONE = new Preconditions("", "0", Optional.empty());
 
-    public static Expected exists(boolean exists) {
-      return new Expected("", "0", Optional.of(exists));
+    public static Preconditions exists(boolean exists) {
+      return new Preconditions("", "0", Optional.of(exists));
     }
   }
 
@@ -27,66 +27,68 @@ public final class KeysClient {
     this.timeout = timeout;
   }
 
-  public record Reading(boolean quorum, boolean recursive, boolean sorted) {}
+  public record GetOptions(boolean quorum, boolean recursive, boolean sorted) {}
 
-  public KeyEvent get(String key, Reading how) throws ClientException {
-    var query = new Queries().with("quorum", Boolean.toString(how.quorum()))
-        .with("recursive", Boolean.toString(how.recursive())).with("sorted", Boolean.toString(how.sorted()));
-    return KeyEvent.of(cluster.ask(HttpRequest.get(path(key) + query.asQuery()), timeout.get()));
+  public KeyEvent get(String key, GetOptions options) throws ClientException {
+    var query = new QueryBuilder().with("quorum", Boolean.toString(options.quorum()))
+        .with("recursive", Boolean.toString(options.recursive())).with("sorted", Boolean.toString(options.sorted()));
+    return KeyEvent.of(cluster.send(HttpRequest.get(path(key) + query.asQuery()), timeout.get()));
   }
 
   /** Sets a key. A TTL that is not positive means no expiry. */
-  public KeyEvent set(String key, String value, Expected expected, long ttl) throws ClientException {
+  public KeyEvent set(String key, String value, Preconditions expected, long ttl) throws ClientException {
     var query = query(expected).withUnlessEmpty("prevExist", expected.exists().map(String::valueOf).orElse(""));
-    return put(key, query, new Queries().with("value", value), expected, ttl);
+    return put(key, query, new QueryBuilder().with("value", value), expected, ttl);
   }
 
-  public KeyEvent setDirectory(String key, Expected expected, long ttl) throws ClientException {
-    var query = new Queries().with("dir", "true")
+  public KeyEvent setDirectory(String key, Preconditions expected, long ttl) throws ClientException {
+    var query = new QueryBuilder().with("dir", "true")
         .withUnlessEmpty("prevExist", expected.exists().map(String::valueOf).orElse(""));
-    return put(key, query, new Queries(), expected, ttl);
+    return put(key, query, new QueryBuilder(), expected, ttl);
   }
 
-  private KeyEvent put(String key, Queries query, Queries form, Expected expected, long ttl) throws ClientException {
+  private KeyEvent put(String key, QueryBuilder query, QueryBuilder form, Preconditions expected, long ttl)
+      throws ClientException {
     var request = HttpRequest.form("PUT", path(key) + query.asQuery(), withTtl(form, ttl).encoded());
     boolean creates = expected.exists().equals(Optional.of(false));
-    return KeyEvent.of(creates ? cluster.askOnce(request, timeout.get()) : cluster.ask(request, timeout.get()));
+    return KeyEvent.of(creates ? cluster.sendToCurrent(request, timeout.get()) : cluster.send(request, timeout.get()));
   }
 
   /** Creates a key in the directory with a sequential name that the server chooses. */
   public KeyEvent createInOrder(String directory, String value, long ttl) throws ClientException {
-    var form = withTtl(new Queries().with("value", value), ttl);
+    var form = withTtl(new QueryBuilder().with("value", value), ttl);
     var request = HttpRequest.form("POST", path(directory), form.encoded());
-    return KeyEvent.of(cluster.askUntilSent(request, timeout.get()));
+    return KeyEvent.of(cluster.sendAtMostOnce(request, timeout.get()));
   }
 
-  public KeyEvent delete(String key, boolean recursive, boolean directory, Expected expected) throws ClientException {
+  public KeyEvent delete(String key, boolean recursive, boolean directory, Preconditions expected)
+      throws ClientException {
     var query = query(expected).withIf(recursive, "recursive").withIf(directory, "dir");
-    return KeyEvent.of(cluster.askOnce(HttpRequest.delete(path(key) + query.asQuery()), timeout.get()));
+    return KeyEvent.of(cluster.sendToCurrent(HttpRequest.delete(path(key) + query.asQuery()), timeout.get()));
   }
 
   /** Waits for the first change at or after an index, or for the next change if the index is 0. */
   public KeyEvent await(String key, boolean recursive, long index) throws ClientException {
-    var query = new Queries().with("recursive", Boolean.toString(recursive)).with("wait", "true")
+    var query = new QueryBuilder().with("recursive", Boolean.toString(recursive)).with("wait", "true")
         .with("waitIndex", Long.toUnsignedString(index));
     while (true) {
-      var answer = cluster.ask(HttpRequest.get(path(key) + query.asQuery()), timeout.get());
-      if (!answer.body().isEmpty()) {
-        return KeyEvent.of(answer);
+      var response = cluster.send(HttpRequest.get(path(key) + query.asQuery()), timeout.get());
+      if (!response.body().isEmpty()) {
+        return KeyEvent.of(response);
       }
     }
   }
 
-  private static Queries query(Expected expected) {
-    return new Queries().withUnlessEmpty("prevValue", expected.value())
+  private static QueryBuilder query(Preconditions expected) {
+    return new QueryBuilder().withUnlessEmpty("prevValue", expected.value())
         .withUnlessEmpty("prevIndex", expected.index().equals("0") ? "" : expected.index());
   }
 
-  private static Queries withTtl(Queries form, long ttl) {
+  private static QueryBuilder withTtl(QueryBuilder form, long ttl) {
     return ttl > 0 ? form.with("ttl", Long.toString(ttl)) : form;
   }
 
   private static String path(String key) {
-    return KEYS + Queries.path(key.startsWith("/") ? key : "/" + key);
+    return KEYS + QueryBuilder.encodePath(key.startsWith("/") ? key : "/" + key);
   }
 }

@@ -1,9 +1,9 @@
 package dev.keelson.etcdctl.v2.client;
 
 import dev.keelson.base.GoJson;
-import dev.keelson.etcdctl.v2.http.HttpAnswer;
 import dev.keelson.etcdctl.v2.http.HttpRequest;
 import dev.keelson.etcdctl.v2.http.RequestTimeouts;
+import dev.keelson.etcdctl.v2.http.V2Response;
 import dev.keelson.etcdctl.v2.json.Json;
 import dev.keelson.etcdctl.v2.json.JsonException;
 import dev.keelson.etcdctl.v2.json.JsonReader;
@@ -31,26 +31,26 @@ public final class MembersClient {
   }
 
   public List<Member> list() throws ClientException {
-    var answer = cluster.ask(HttpRequest.get(MEMBERS), timeout.get());
-    return read(expect(answer, 200)).field("members").items().stream().map(Member::of).toList();
+    var response = cluster.send(HttpRequest.get(MEMBERS), timeout.get());
+    return read(expect(response, 200)).field("members").items().stream().map(Member::of).toList();
   }
 
   public Member leader() throws ClientException {
-    return Member.of(read(expect(cluster.ask(HttpRequest.get(MEMBERS + "/leader"), timeout.get()), 200)));
+    return Member.of(read(expect(cluster.send(HttpRequest.get(MEMBERS + "/leader"), timeout.get()), 200)));
   }
 
   public Member add(String peerUrl) throws ClientException {
     var request = HttpRequest.json("POST", MEMBERS, peerUrls(List.of(peerUrl)));
-    return Member.of(read(expect(cluster.ask(request, timeout.get()), 201, 409)));
+    return Member.of(read(expect(cluster.send(request, timeout.get()), 201, 409)));
   }
 
   public void remove(String id) throws ClientException {
-    expect(cluster.ask(HttpRequest.delete(MEMBERS + "/" + Queries.path(id)), timeout.get()), 204, 410);
+    expect(cluster.send(HttpRequest.delete(MEMBERS + "/" + QueryBuilder.encodePath(id)), timeout.get()), 204, 410);
   }
 
   public void update(String id, List<String> peerUrls) throws ClientException {
-    var request = HttpRequest.json("PUT", MEMBERS + "/" + Queries.path(id), peerUrls(peerUrls));
-    expect(cluster.ask(request, timeout.get()), 204, 404, 409);
+    var request = HttpRequest.json("PUT", MEMBERS + "/" + QueryBuilder.encodePath(id), peerUrls(peerUrls));
+    expect(cluster.send(request, timeout.get()), 204, 404, 409);
   }
 
   private static String peerUrls(List<String> urls) {
@@ -58,23 +58,24 @@ public final class MembersClient {
   }
 
   /** Throws unless the status is the expected one or 410. The listed error statuses have a message in the body. */
-  private static HttpAnswer expect(HttpAnswer answer, int good, int... explained) throws ClientException {
-    for (var status : explained) {
-      if (answer.status() == status) {
-        throw new ClientException.Wrong(read(answer).field("message").text());
+  private static V2Response expect(V2Response response, int expectedStatus, int... errorStatuses)
+      throws ClientException {
+    for (var status : errorStatuses) {
+      if (response.status() == status) {
+        throw new ClientException.Invalid(read(response).field("message").text());
       }
     }
-    if (answer.status() != good && !(answer.status() == 410)) {
-      throw new ClientException.Wrong("unexpected status code " + answer.status());
+    if (response.status() != expectedStatus && !(response.status() == 410)) {
+      throw new ClientException.Invalid("unexpected status code " + response.status());
     }
-    return answer;
+    return response;
   }
 
-  private static Json read(HttpAnswer answer) throws ClientException {
+  private static Json read(V2Response response) throws ClientException {
     try {
-      return JsonReader.read(answer.body());
+      return JsonReader.read(response.body());
     } catch (JsonException malformed) {
-      throw new ClientException.Wrong(malformed.text());
+      throw new ClientException.Invalid(malformed.text());
     }
   }
 }

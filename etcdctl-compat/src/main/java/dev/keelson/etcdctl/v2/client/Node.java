@@ -18,7 +18,7 @@ public record Node(String key, boolean isDirectory, String value, Optional<List<
   static Node of(Json json) {
     var nodes = json.field("nodes");
     return new Node(json.field("key").text(), json.field("dir").truth(), json.field("value").text(),
-        nodes.isNothing() ? Optional.empty() : Optional.of(nodes.items().stream().map(Node::of).toList()),
+        nodes.isNull() ? Optional.empty() : Optional.of(nodes.items().stream().map(Node::of).toList()),
         json.field("createdIndex").digits(), json.field("modifiedIndex").digits(),
         new Expiry(json.field("expiration").text(), json.field("ttl").digits()));
   }

@@ -6,14 +6,14 @@ import java.util.List;
 final class AuthCommands {
   static final List<Command> COMMANDS = List.of(
       Command.of("auth enable", "", "turn on authentication for the v2 API", "etcdctl auth enable",
-          session -> UserCommands.plainFailures(session, live -> {
-            live.refuseWords();
+          session -> UserCommands.runWithPlainErrors(session, live -> {
+            live.requireNoArguments();
             live.auth().enable();
             live.print("Authentication Enabled");
           })),
       Command.of("auth disable", "", "turn off authentication for the v2 API", "etcdctl -u root auth disable",
-          session -> UserCommands.plainFailures(session, live -> {
-            live.refuseWords();
+          session -> UserCommands.runWithPlainErrors(session, live -> {
+            live.requireNoArguments();
             live.auth().disable();
             live.print("Authentication Disabled");
           })));

@@ -14,7 +14,7 @@ final class BackupCommand {
       Flag.text("wal-dir", "", "the member's --wal-dir, if it has one"),
       Flag.text("backup-dir", "", "directory to write the backup to"),
       Flag.text("backup-wal-dir", "", "separate directory for the backup's Raft log"),
-      Flag.truth("with-v3", "no effect: v3 keys are always included"));
+      Flag.bool("with-v3", "no effect: v3 keys are always included"));
 
   static final List<Command> COMMANDS = List.of(
       Command.of("backup", "", "back up the data directory of a running or stopped member",

@@ -24,17 +24,17 @@ public record Command(String name, String takes, String summary, List<Flag> flag
   }
 
   /** Returns the first word of the name. */
-  public String family() {
+  public String group() {
     var blank = name.indexOf(' ');
     return blank < 0 ? name : name.substring(0, blank);
   }
 
-  public boolean isInFamily() {
+  public boolean isSubcommand() {
     return name.indexOf(' ') > 0;
   }
 
   /** Returns the last word of the name. */
-  public String member() {
+  public String subcommand() {
     return name.substring(name.indexOf(' ') + 1);
   }
 }

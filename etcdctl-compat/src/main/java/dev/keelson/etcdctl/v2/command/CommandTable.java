@@ -21,7 +21,7 @@ public final class CommandTable {
   }
 
   /** The commands that share a first word; none when the word is a command by itself. */
-  public static List<Command> family(String word) {
-    return all().stream().filter(command -> command.isInFamily() && command.family().equals(word)).toList();
+  public static List<Command> subcommands(String word) {
+    return all().stream().filter(command -> command.isSubcommand() && command.group().equals(word)).toList();
   }
 }

@@ -1,7 +1,7 @@
 package dev.keelson.etcdctl.v2.command;
 
 import dev.keelson.etcdctl.v2.client.ClientException;
-import dev.keelson.etcdctl.v2.client.KeysClient.Expected;
+import dev.keelson.etcdctl.v2.client.KeysClient.Preconditions;
 import dev.keelson.etcdctl.v2.flag.Flag;
 import java.io.IOException;
 import java.util.List;
@@ -13,17 +13,17 @@ final class DirectoryCommands {
 
   static final List<Command> COMMANDS = List.of(
       Command.of("mkdir", "<key>", "create a directory; fail if it exists", "etcdctl mkdir /jobs",
-          session -> put(session, Expected.exists(false)), TTL),
+          session -> put(session, Preconditions.exists(false)), TTL),
       Command.of("setdir", "<key>", "create a directory, replacing a key of the same name", "etcdctl setdir /jobs",
-          session -> put(session, Expected.ANYTHING), TTL),
+          session -> put(session, Preconditions.NONE), TTL),
       Command.of("updatedir", "<key>", "change the TTL of a directory", "etcdctl updatedir /jobs --ttl 600",
-          session -> put(session, Expected.exists(true)), TTL),
+          session -> put(session, Preconditions.exists(true)), TTL),
       Command.of("rmdir", "<key>", "remove an empty directory, or a key", "etcdctl rmdir /jobs",
           DirectoryCommands::remove));
 
   private DirectoryCommands() {}
 
-  private static void put(Session session, Expected expected)
+  private static void put(Session session, Preconditions expected)
       throws ClientException, IOException, InterruptedException {
     var event = session.keys().setDirectory(session.key(), expected, session.flags().number("ttl"));
     if (!session.isSimple()) {
@@ -32,7 +32,7 @@ final class DirectoryCommands {
   }
 
   private static void remove(Session session) throws ClientException, IOException, InterruptedException {
-    var event = session.keys().delete(session.key(), false, true, Expected.ANYTHING);
+    var event = session.keys().delete(session.key(), false, true, Preconditions.NONE);
     if (!event.node().isDirectory() || !session.isSimple()) {
       session.print(event);
     }

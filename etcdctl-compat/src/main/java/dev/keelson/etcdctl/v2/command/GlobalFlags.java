@@ -17,7 +17,7 @@ public final class GlobalFlags {
       Flag.text("endpoints", "", "comma-separated client URLs (default: 127.0.0.1, ports 2379 and 4001)"),
       Flag.text("endpoint", "", Flag.HIDDEN),
       Flag.text("peers C", "", Flag.HIDDEN),
-      Flag.truth("no-sync", "use the endpoints as given, without fetching the member list"),
+      Flag.bool("no-sync", "use the endpoints as given, without fetching the member list"),
       Flag.text("output o", "simple", "output format: simple, extended or json"),
       Flag.text("username u", "", "user[:password]; prompts for the password if it is omitted"),
       Flag.duration("timeout", "2s", "time to wait for the response headers of each request"),
@@ -26,10 +26,10 @@ public final class GlobalFlags {
       Flag.text("key-file", "", "private key file for --cert-file"),
       Flag.text("ca-file", "", "CA certificate file for verifying servers"),
       Flag.text("discovery-srv D", "", Flag.HIDDEN),
-      Flag.truth("insecure-discovery", Flag.HIDDEN),
-      Flag.truth("debug", "print each request as a curl command"),
-      Flag.truth("version v", "print the version"),
-      Flag.truth("help h", "print this help"));
+      Flag.bool("insecure-discovery", Flag.HIDDEN),
+      Flag.bool("debug", "print each request as a curl command"),
+      Flag.bool("version v", "print the version"),
+      Flag.bool("help h", "print this help"));
 
   private final FlagValues flags;
   private final Map<String, String> environment;
@@ -53,7 +53,7 @@ public final class GlobalFlags {
 
   /** Whether members from SRV records are trusted without a certificate for the domain. */
   boolean isInsecureDiscovery() {
-    return flags.truth("insecure-discovery") || !environment.getOrDefault("ETCDCTL_INSECURE_DISCOVERY", "").isEmpty();
+    return flags.bool("insecure-discovery") || !environment.getOrDefault("ETCDCTL_INSECURE_DISCOVERY", "").isEmpty();
   }
 
   List<String> endpoints() {

@@ -16,22 +16,22 @@ import java.util.List;
 
 /** Checks the health of every member. */
 final class HealthCommand {
-  private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(10);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
   static final List<Command> COMMANDS = List.of(
       Command.of("cluster-health", "", "check the health of every member", "etcdctl cluster-health",
-          HealthCommand::run, Flag.truth("forever f", "repeat the check every 10 seconds until interrupted")));
+          HealthCommand::run, Flag.bool("forever f", "repeat the check every 10 seconds until interrupted")));
 
   private HealthCommand() {}
 
   private static void run(Session session) throws IOException, InterruptedException {
-    if (!session.flags().truth("forever")) {
+    if (!session.flags().bool("forever")) {
       check(session);
       return;
     }
-    try (var _ = QuietInterrupt.during(session.terminal())) {
+    try (var _ = QuietInterrupt.install(session.terminal())) {
       checkAndContinue(session);
-      Periodic.run(BETWEEN_ROUNDS, session.terminal().time(), () -> {
+      Periodic.run(CHECK_INTERVAL, session.terminal().time(), () -> {
         checkAndContinue(session);
         return true;
       });
@@ -41,9 +41,9 @@ final class HealthCommand {
   private static void checkAndContinue(Session session) throws IOException, InterruptedException {
     try {
       check(session);
-    } catch (Failure unwell) {
-      if (!unwell.text().isEmpty()) {
-        session.terminal().complain(unwell.text());
+    } catch (Failure failure) {
+      if (!failure.text().isEmpty()) {
+        session.terminal().printError(failure.text());
       }
     }
     session.print("\nnext check after 10 second...\n");
@@ -52,15 +52,15 @@ final class HealthCommand {
 
   private static void check(Session session) throws IOException, InterruptedException {
     var members = members(session);
-    int well = 0;
+    int healthy = 0;
     for (var member : members) {
-      well += isHealthy(session, member) ? 1 : 0;
+      healthy += isHealthy(session, member) ? 1 : 0;
     }
-    if (well == members.size()) {
+    if (healthy == members.size()) {
       session.print("cluster is healthy");
       return;
     }
-    session.print(well > 0 ? "cluster is degraded" : "cluster is unavailable");
+    session.print(healthy > 0 ? "cluster is degraded" : "cluster is unavailable");
     throw Failure.silent(ExitCode.UNHEALTHY);
   }
 
@@ -81,11 +81,11 @@ final class HealthCommand {
     }
     for (var url : member.clientUrls()) {
       try {
-        boolean well = reportsHealthy(session, url);
-        session.print("member " + member.id() + (well
+        boolean healthy = reportsHealthy(session, url);
+        session.print("member " + member.id() + (healthy
             ? " is healthy: got healthy result from "
             : " is unhealthy: got unhealthy result from ") + url);
-        return well;
+        return healthy;
       } catch (HttpException failed) {
         session.print("failed to check the health of member " + member.id() + " on " + url + ": Get \"" + url
             + "/health\": " + failed.text());
@@ -100,8 +100,8 @@ final class HealthCommand {
 
   /** Servers send the field "health" as a string or as a boolean. */
   private static boolean reportsHealthy(Session session, String url) throws HttpException, JsonException {
-    var answer = session.caller().call(Endpoint.parse(url), HttpRequest.get("/health"), session.timeout());
-    var health = JsonReader.read(answer.body()).field("health");
+    var response = session.caller().call(Endpoint.parse(url), HttpRequest.get("/health"), session.timeout());
+    var health = JsonReader.read(response.body()).field("health");
     return health.truth() || health.text().equals("true");
   }
 }

@@ -25,7 +25,7 @@ final class MemberCommands {
   private MemberCommands() {}
 
   private static void list(Session session) throws IOException, InterruptedException {
-    session.refuseWords();
+    session.requireNoArguments();
     try {
       var client = session.members();
       var members = client.list();
@@ -138,9 +138,9 @@ final class MemberCommands {
 
   private static String peerUrl(String text) {
     try {
-      return PeerUrl.checked(text);
-    } catch (GoSyntaxException wrong) {
-      throw Failures.plain(wrong.text());
+      return PeerUrl.validate(text);
+    } catch (GoSyntaxException invalid) {
+      throw Failures.plain(invalid.text());
     }
   }
 }

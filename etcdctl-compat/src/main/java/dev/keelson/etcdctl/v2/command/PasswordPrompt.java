@@ -13,7 +13,7 @@ final class PasswordPrompt {
     this.terminal = terminal;
   }
 
-  String ask(String prompt) throws IOException, InterruptedException {
+  String readPassword(String prompt) throws IOException, InterruptedException {
     terminal.out().print(prompt);
     terminal.flush();
     echo("-echo");

@@ -5,26 +5,26 @@ import dev.keelson.etcdctl.terminal.Terminal;
 
 /** Until it is closed, a shutdown hook makes Ctrl-C exit with code 0. */
 final class QuietInterrupt implements AutoCloseable {
-  private final Thread end;
+  private final Thread hook;
 
   private QuietInterrupt(Terminal terminal) {
-    end = Threads.platformFactory("interrupt").newThread(() -> {
+    hook = Threads.platformFactory("interrupt").newThread(() -> {
       terminal.flush();
       Runtime.getRuntime().halt(ExitCode.SUCCESS);
     });
   }
 
-  static QuietInterrupt during(Terminal terminal) {
+  static QuietInterrupt install(Terminal terminal) {
     var interrupt = new QuietInterrupt(terminal);
-    Runtime.getRuntime().addShutdownHook(interrupt.end);
+    Runtime.getRuntime().addShutdownHook(interrupt.hook);
     return interrupt;
   }
 
   @Override
   public void close() {
     try {
-      Runtime.getRuntime().removeShutdownHook(end);
-    } catch (IllegalStateException alreadyEnding) {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException shuttingDown) {
       // Ignored: the hook is already running, and exits the process.
     }
   }

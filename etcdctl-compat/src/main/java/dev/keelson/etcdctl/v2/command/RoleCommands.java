@@ -12,24 +12,24 @@ final class RoleCommands {
   private static final String ROLES = "roles";
   private static final List<Flag> ACCESS = List.of(
       Flag.text("path", "", "key to which the permission applies; a trailing * matches a prefix"),
-      Flag.truth("read", "read permission"), Flag.truth("write", "write permission"),
-      Flag.truth("readwrite rw", "read and write permission"));
+      Flag.bool("read", "read permission"), Flag.bool("write", "write permission"),
+      Flag.bool("readwrite rw", "read and write permission"));
 
   static final List<Command> COMMANDS = List.of(
       Command.of("role list", "", "list the roles", "etcdctl role list",
-          session -> UserCommands.plainFailures(session, RoleCommands::list)),
+          session -> UserCommands.runWithPlainErrors(session, RoleCommands::list)),
       Command.of("role add", "<role>", "add a role", "etcdctl role add fleet",
-          session -> UserCommands.plainFailures(session, RoleCommands::add)),
+          session -> UserCommands.runWithPlainErrors(session, RoleCommands::add)),
       Command.of("role get", "<role>", "show the permissions of a role", "etcdctl role get fleet",
-          session -> UserCommands.plainFailures(session, RoleCommands::get)),
+          session -> UserCommands.runWithPlainErrors(session, RoleCommands::get)),
       Command.of("role remove", "<role>", "remove a role", "etcdctl role remove fleet",
-          session -> UserCommands.plainFailures(session, RoleCommands::remove)),
+          session -> UserCommands.runWithPlainErrors(session, RoleCommands::remove)),
       new Command("role grant", "<role>", "grant a role permission to read or write keys", ACCESS,
           "etcdctl role grant fleet --path '/fleet/*' --readwrite",
-          session -> UserCommands.plainFailures(session, live -> change(live, "grant")), false),
+          session -> UserCommands.runWithPlainErrors(session, live -> change(live, "grant")), false),
       new Command("role revoke", "<role>", "revoke a permission from a role", ACCESS,
           "etcdctl role revoke fleet --path '/fleet/*' --write",
-          session -> UserCommands.plainFailures(session, live -> change(live, "revoke")), false));
+          session -> UserCommands.runWithPlainErrors(session, live -> change(live, "revoke")), false));
 
   private RoleCommands() {}
 
@@ -41,7 +41,7 @@ final class RoleCommands {
   }
 
   private static void list(Session session) throws ClientException, IOException, InterruptedException {
-    session.refuseWords();
+    session.requireNoArguments();
     AuthClient.names(session.auth().roles(), ROLES, "role").forEach(session::print);
   }
 
@@ -51,13 +51,13 @@ final class RoleCommands {
     if (exists(auth, role)) {
       throw Failures.plain("Role " + role + " already exists");
     }
-    auth.put(AuthClient.named(ROLES, role), new GoJson().openObject().name("role").text(role).closeObject());
+    auth.put(AuthClient.pathOf(ROLES, role), new GoJson().openObject().name("role").text(role).closeObject());
     session.print("Role " + role + " created");
   }
 
   private static boolean exists(AuthClient auth, String role) {
     try {
-      auth.get(AuthClient.named(ROLES, role));
+      auth.get(AuthClient.pathOf(ROLES, role));
       return true;
     } catch (ClientException notFound) {
       return false;
@@ -66,7 +66,7 @@ final class RoleCommands {
 
   private static void get(Session session) throws ClientException, IOException, InterruptedException {
     var role = role(session);
-    var keys = session.auth().get(AuthClient.named(ROLES, role)).field("permissions").field("kv");
+    var keys = session.auth().get(AuthClient.pathOf(ROLES, role)).field("permissions").field("kv");
     session.print("Role: " + role);
     session.print("KV Read:");
     keys.field("read").texts().forEach(pattern -> session.print("\t" + pattern));
@@ -76,11 +76,11 @@ final class RoleCommands {
 
   private static void remove(Session session) throws ClientException, IOException, InterruptedException {
     var role = role(session);
-    session.auth().delete(AuthClient.named(ROLES, role));
+    session.auth().delete(AuthClient.pathOf(ROLES, role));
     session.print("Role " + role + " removed");
   }
 
-  private static void change(Session session, String how) throws ClientException, IOException, InterruptedException {
+  private static void change(Session session, String action) throws ClientException, IOException, InterruptedException {
     var role = role(session);
     var path = session.flags().text("path");
     if (path.isEmpty()) {
@@ -89,19 +89,19 @@ final class RoleCommands {
     if (!path.startsWith("/")) {
       throw Failures.plain("Not canonical path; please use `--path=/" + path + "`");
     }
-    var json = new GoJson().openObject().name("role").text(role).name(how).openObject().name("kv").openObject();
-    access(session, path, json);
-    session.auth().put(AuthClient.named(ROLES, role), json.closeObject().closeObject().closeObject());
+    var json = new GoJson().openObject().name("role").text(role).name(action).openObject().name("kv").openObject();
+    writePermissions(session, path, json);
+    session.auth().put(AuthClient.pathOf(ROLES, role), json.closeObject().closeObject().closeObject());
     session.print("Role " + role + " updated");
   }
 
-  private static void access(Session session, String path, GoJson json) {
+  private static void writePermissions(Session session, String path, GoJson json) {
     var flags = session.flags();
-    int rights = (flags.truth("read") ? 1 : 0) + (flags.truth("write") ? 1 : 0) + (flags.truth("readwrite") ? 1 : 0);
-    if (rights != 1) {
+    int accessFlags = (flags.bool("read") ? 1 : 0) + (flags.bool("write") ? 1 : 0) + (flags.bool("readwrite") ? 1 : 0);
+    if (accessFlags != 1) {
       throw Failures.plain("Please specify exactly one of --read, --write or --readwrite");
     }
-    json.name("read").texts(flags.truth("write") ? List.of() : List.of(path))
-        .name("write").texts(flags.truth("read") ? List.of() : List.of(path));
+    json.name("read").texts(flags.bool("write") ? List.of() : List.of(path))
+        .name("write").texts(flags.bool("read") ? List.of() : List.of(path));
   }
 }

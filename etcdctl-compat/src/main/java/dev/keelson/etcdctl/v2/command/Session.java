@@ -57,7 +57,7 @@ public final class Session {
       case "simple" -> print(EventText.simple(event));
       case "extended" -> EventText.extended(event).forEach(this::print);
       case "json" -> print(event.toJson());
-      default -> terminal.complain("Unsupported output format: " + format());
+      default -> terminal.printError("Unsupported output format: " + format());
     }
   }
 
@@ -74,7 +74,7 @@ public final class Session {
   }
 
   /** Returns a client without a total timeout, for watches. */
-  KeysClient watchedKeys() throws ClientException, IOException, InterruptedException {
+  KeysClient keysForWatch() throws ClientException, IOException, InterruptedException {
     return new KeysClient(synced(), () ->
         new RequestTimeouts(global.flags().duration("timeout"), Deadline.never(terminal.time())));
   }
@@ -89,7 +89,7 @@ public final class Session {
 
   AuthClient auth() throws ClientException, IOException, InterruptedException {
     var cluster = synced();
-    debug("Cluster-Endpoints: " + String.join(", ", cluster.texts()));
+    debug("Cluster-Endpoints: " + String.join(", ", cluster.urls()));
     return new AuthClient(cluster, this::timeout);
   }
 
@@ -100,8 +100,8 @@ public final class Session {
   private TlsFiles tlsFiles() {
     var files = new TlsFiles(global.text("ca-file"), global.text("cert-file"), global.text("key-file"), false,
         global.isInsecureDiscovery() ? "" : global.text("discovery-srv"));
-    files.complaint().ifPresent(complaint -> {
-      throw Failures.plain(complaint);
+    files.validationError().ifPresent(error -> {
+      throw Failures.plain(error);
     });
     return files;
   }
@@ -115,7 +115,7 @@ public final class Session {
     var caller = new HttpCaller(tlsFiles());
     var cluster = new Cluster(caller, random, login(), curl -> debug("cURL Command: " + curl));
     try {
-      cluster.use(endpoints());
+      cluster.setEndpoints(endpoints());
       if (cluster.isSecure()) {
         caller.preloadTls();
       }
@@ -133,7 +133,7 @@ public final class Session {
     }
     try {
       var found = new Discovery(domain, global.text("discovery-srv-name"))
-          .clientUrls(global.isInsecureDiscovery(), terminal::complain);
+          .clientUrls(global.isInsecureDiscovery(), terminal::printError);
       return found.isEmpty() ? global.endpoints() : found;
     } catch (IOException unknown) {
       throw Failures.plain(String.valueOf(unknown.getMessage()));
@@ -143,12 +143,12 @@ public final class Session {
   /** Returns the cluster with its members' client URLs as endpoints, unless --no-sync is set. */
   private Cluster synced() throws IOException, InterruptedException {
     var cluster = cluster();
-    if (!global.flags().truth("no-sync")) {
-      debug("start to sync cluster using endpoints(" + String.join(",", cluster.texts()) + ")");
+    if (!global.flags().bool("no-sync")) {
+      debug("start to sync cluster using endpoints(" + String.join(",", cluster.urls()) + ")");
       sync(cluster);
-      debug("got endpoints(" + String.join(",", cluster.texts()) + ") after sync");
+      debug("got endpoints(" + String.join(",", cluster.urls()) + ") after sync");
     }
-    debug("Cluster-Endpoints: " + String.join(", ", cluster.texts()));
+    debug("Cluster-Endpoints: " + String.join(", ", cluster.urls()));
     return cluster;
   }
 
@@ -156,14 +156,14 @@ public final class Session {
   private void sync(Cluster cluster) {
     try {
       var members = new MembersClient(cluster, this::timeout).list();
-      cluster.use(members.stream().flatMap(member -> member.clientUrls().stream()).sorted().toList());
+      cluster.setEndpoints(members.stream().flatMap(member -> member.clientUrls().stream()).sorted().toList());
     } catch (ClientException.NoEndpoints none) {
-      terminal.complain("etcd cluster has no published client endpoints.");
-      terminal.complain("Try '--no-sync' if you want to access non-published client endpoints("
-          + String.join(",", cluster.texts()) + ").");
+      terminal.printError("etcd cluster has no published client endpoints.");
+      terminal.printError("Try '--no-sync' if you want to access non-published client endpoints("
+          + String.join(",", cluster.urls()) + ").");
       throw Failures.of(none, ExitCode.SERVER_ERROR);
     } catch (ClientException failed) {
-      if (failed.isConnection()) {
+      if (failed.isConnectionFailure()) {
         throw Failures.of(failed, ExitCode.BAD_CONNECTION);
       }
     }
@@ -172,21 +172,21 @@ public final class Session {
   private Cluster.Login login() throws IOException, InterruptedException {
     var user = global.text("username");
     if (user.isEmpty()) {
-      return Cluster.Login.NOBODY;
+      return Cluster.Login.ANONYMOUS;
     }
     var colon = user.indexOf(':');
     return colon < 0
-        ? new Cluster.Login(user, new PasswordPrompt(terminal).ask("Password: "))
+        ? new Cluster.Login(user, new PasswordPrompt(terminal).readPassword("Password: "))
         : new Cluster.Login(user.substring(0, colon), user.substring(colon + 1));
   }
 
   private void debug(String line) {
-    if (global.flags().truth("debug")) {
-      terminal.complain(line);
+    if (global.flags().bool("debug")) {
+      terminal.printError(line);
     }
   }
 
-  void refuseWords() throws Failure {
+  void requireNoArguments() throws Failure {
     if (!flags.words().isEmpty()) {
       throw Failures.plain("No arguments accepted");
     }

@@ -15,24 +15,24 @@ final class UserCommands {
 
   static final List<Command> COMMANDS = List.of(
       Command.of("user list", "", "list the users", "etcdctl user list",
-      session -> plainFailures(session, UserCommands::list)),
+      session -> runWithPlainErrors(session, UserCommands::list)),
       Command.of("user add", "<user>[:<password>]", "add a user", "etcdctl user add alice",
-          session -> plainFailures(session, UserCommands::add)),
+          session -> runWithPlainErrors(session, UserCommands::add)),
       Command.of("user get", "<user>", "show a user's roles", "etcdctl user get alice",
-          session -> plainFailures(session, UserCommands::get)),
+          session -> runWithPlainErrors(session, UserCommands::get)),
       Command.of("user remove", "<user>", "remove a user", "etcdctl user remove alice",
-          session -> plainFailures(session, UserCommands::remove)),
+          session -> runWithPlainErrors(session, UserCommands::remove)),
       Command.of("user grant", "<user>", "grant roles to a user", "etcdctl user grant alice --roles fleet",
-          session -> plainFailures(session, live -> change(live, "grant")), ROLES),
+          session -> runWithPlainErrors(session, live -> change(live, "grant")), ROLES),
       Command.of("user revoke", "<user>", "revoke roles from a user", "etcdctl user revoke alice --roles fleet",
-          session -> plainFailures(session, live -> change(live, "revoke")), ROLES),
+          session -> runWithPlainErrors(session, live -> change(live, "revoke")), ROLES),
       Command.of("user passwd", "<user>", "change a user's password", "etcdctl user passwd alice",
-          session -> plainFailures(session, UserCommands::password)));
+          session -> runWithPlainErrors(session, UserCommands::password)));
 
   private UserCommands() {}
 
   /** Reports a failure without a prefix, as commands for users and roles do. */
-  static void plainFailures(Session session, Command.Action action) throws IOException, InterruptedException {
+  static void runWithPlainErrors(Session session, Command.Action action) throws IOException, InterruptedException {
     try {
       action.run(session);
     } catch (ClientException failed) {
@@ -48,7 +48,7 @@ final class UserCommands {
   }
 
   private static void list(Session session) throws ClientException, IOException, InterruptedException {
-    session.refuseWords();
+    session.requireNoArguments();
     AuthClient.names(session.auth().get("/" + USERS), USERS, "user").forEach(session::print);
   }
 
@@ -58,15 +58,15 @@ final class UserCommands {
     var colon = given.indexOf(':');
     var user = colon < 0 ? given : given.substring(0, colon);
     var password = colon < 0
-        ? new PasswordPrompt(session.terminal()).ask("New password: ")
+        ? new PasswordPrompt(session.terminal()).readPassword("New password: ")
         : given.substring(colon + 1);
-    auth.put(AuthClient.named(USERS, user), withPassword(user, password));
+    auth.put(AuthClient.pathOf(USERS, user), withPassword(user, password));
     session.print("User " + user + " created");
   }
 
   private static void get(Session session) throws ClientException, IOException, InterruptedException {
     var user = user(session);
-    var roles = session.auth().get(AuthClient.named(USERS, user)).field("roles").items();
+    var roles = session.auth().get(AuthClient.pathOf(USERS, user)).field("roles").items();
     var names = roles.stream().map(role -> role.field("role").text()).collect(Collectors.joining(" "));
     session.print("User: " + user);
     // etcd's etcdctl prints an empty name for each role before the real names.
@@ -75,26 +75,26 @@ final class UserCommands {
 
   private static void remove(Session session) throws ClientException, IOException, InterruptedException {
     var user = user(session);
-    session.auth().delete(AuthClient.named(USERS, user));
+    session.auth().delete(AuthClient.pathOf(USERS, user));
     session.print("User " + user + " removed");
   }
 
-  private static void change(Session session, String how) throws ClientException, IOException, InterruptedException {
+  private static void change(Session session, String verb) throws ClientException, IOException, InterruptedException {
     var user = user(session);
     var roles = session.flags().texts("roles");
     if (roles.isEmpty()) {
       throw Failures.plain("No roles specified; please use `--roles`");
     }
-    var json = new GoJson().openObject().name("user").text(user).name(how).texts(roles).closeObject();
-    session.auth().put(AuthClient.named(USERS, user), json);
+    var json = new GoJson().openObject().name("user").text(user).name(verb).texts(roles).closeObject();
+    session.auth().put(AuthClient.pathOf(USERS, user), json);
     session.print("User " + user + " updated");
   }
 
   private static void password(Session session) throws ClientException, IOException, InterruptedException {
     var user = user(session);
     var auth = session.auth();
-    var password = new PasswordPrompt(session.terminal()).ask("New password: ");
-    if (auth.put(AuthClient.named(USERS, user), withPassword(user, password))) {
+    var password = new PasswordPrompt(session.terminal()).readPassword("New password: ");
+    if (auth.put(AuthClient.pathOf(USERS, user), withPassword(user, password))) {
       throw Failures.plain("User " + user + " did not exist and was created with this password");
     }
     session.print("Password updated");

@@ -10,13 +10,13 @@ import java.util.List;
 
 /** Commands that wait for changes. */
 final class WatchCommands {
-  private static final Flag RECURSIVE = Flag.truth("recursive r", "also watch all keys under the key");
+  private static final Flag RECURSIVE = Flag.bool("recursive r", "also watch all keys under the key");
   private static final Flag AFTER = Flag.number("after-index", "start with the first change after this index");
 
   static final List<Command> COMMANDS = List.of(
       Command.of("watch", "<key>", "wait for a key to change and print the change",
           "etcdctl watch --forever --recursive /jobs", WatchCommands::watch,
-          Flag.truth("forever f", "keep watching until interrupted"), AFTER, RECURSIVE),
+          Flag.bool("forever f", "keep watching until interrupted"), AFTER, RECURSIVE),
       new Command("exec-watch", "<key> -- <command> [argument ...]", "run a command each time a key changes",
           List.of(AFTER, RECURSIVE), "etcdctl exec-watch --recursive /jobs -- sh -c 'echo $ETCD_WATCH_KEY'",
           WatchCommands::watchAndRun, true));
@@ -25,13 +25,13 @@ final class WatchCommands {
 
   private static void watch(Session session) throws ClientException, IOException, InterruptedException {
     var key = session.key();
-    boolean recursive = session.flags().truth("recursive");
-    var keys = session.watchedKeys();
-    var next = first(session);
-    try (var _ = QuietInterrupt.during(session.terminal())) {
+    boolean recursive = session.flags().bool("recursive");
+    var keys = session.keysForWatch();
+    var next = firstIndex(session);
+    try (var _ = QuietInterrupt.install(session.terminal())) {
       while (true) {
         var event = keys.await(key, recursive, next);
-        next = after(event);
+        next = nextIndex(event);
         if (event.node().isDirectory()) {
           continue;
         }
@@ -40,7 +40,7 @@ final class WatchCommands {
         }
         session.print(event);
         session.terminal().flush();
-        if (!session.flags().truth("forever")) {
+        if (!session.flags().bool("forever")) {
           return;
         }
       }
@@ -59,19 +59,19 @@ final class WatchCommands {
     if (command.isEmpty()) {
       throw Failures.badArguments("key and command to exec required");
     }
-    var keys = session.watchedKeys();
-    try (var _ = QuietInterrupt.during(session.terminal())) {
+    var keys = session.keysForWatch();
+    try (var _ = QuietInterrupt.install(session.terminal())) {
       run(session, keys, key, command);
     }
   }
 
   private static void run(Session session, KeysClient keys, String key, List<String> command) throws ClientException {
-    var next = first(session);
+    var next = firstIndex(session);
     while (true) {
-      var event = keys.await(key, session.flags().truth("recursive"), next);
-      next = after(event);
+      var event = keys.await(key, session.flags().bool("recursive"), next);
+      next = nextIndex(event);
       if (event.node().isDirectory()) {
-        session.terminal().complain("Ignored dir " + event.node().key() + " change");
+        session.terminal().printError("Ignored dir " + event.node().key() + " change");
       } else {
         start(event, new Program(command, session.terminal()));
       }
@@ -88,12 +88,12 @@ final class WatchCommands {
   }
 
   /** Returns the first index to watch, or 0 for the next change. */
-  private static long first(Session session) {
+  private static long firstIndex(Session session) {
     long after = session.flags().number("after-index");
     return after == 0 ? 0 : after + 1;
   }
 
-  private static long after(KeyEvent event) {
+  private static long nextIndex(KeyEvent event) {
     return Long.parseUnsignedLong(event.node().modifiedIndex()) + 1;
   }
 }

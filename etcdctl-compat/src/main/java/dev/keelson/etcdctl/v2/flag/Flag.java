@@ -21,7 +21,7 @@ public record Flag(List<String> names, Kind kind, String initial, String help) {
     DURATION
   }
 
-  public static Flag truth(String names, String help) {
+  public static Flag bool(String names, String help) {
     return new Flag(List.of(names.split(" ")), Kind.TRUTH, "false", help);
   }
 

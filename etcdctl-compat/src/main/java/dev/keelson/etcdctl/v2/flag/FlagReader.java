@@ -54,7 +54,7 @@ public final class FlagReader {
   }
 
   /** Reads flags and words up to {@code --}, and keeps that and what follows as words. */
-  public FlagValues readBefore(List<String> arguments) throws FlagException {
+  public FlagValues readUntilDashes(List<String> arguments) throws FlagException {
     var end = arguments.indexOf(END);
     if (end < 0) {
       return read(flagsFirst(arguments));
@@ -97,7 +97,7 @@ public final class FlagReader {
     if (flag == null) {
       throw new FlagException("flag provided but not defined: -" + name);
     }
-    var value = valueAfterMark(argument).or(() -> flag.kind() == Flag.Kind.TRUTH
+    var value = valueAfterEquals(argument).or(() -> flag.kind() == Flag.Kind.TRUTH
         ? Optional.of("true")
         : Optional.ofNullable(rest.pollFirst()));
     if (value.isEmpty()) {
@@ -113,7 +113,7 @@ public final class FlagReader {
     return argument.substring(dashes, mark < 0 ? argument.length() : Math.max(mark, dashes));
   }
 
-  private static Optional<String> valueAfterMark(String argument) {
+  private static Optional<String> valueAfterEquals(String argument) {
     var mark = argument.indexOf('=');
     return mark < 0 ? Optional.empty() : Optional.of(argument.substring(mark + 1));
   }
@@ -126,10 +126,10 @@ public final class FlagReader {
         case DURATION -> GoDuration.parse(value);
         case TEXT, TEXTS -> { }
       }
-    } catch (GoSyntaxException wrong) {
+    } catch (GoSyntaxException invalid) {
       var what = flag.kind() == Flag.Kind.TRUTH ? "invalid boolean value " : "invalid value ";
       var where = flag.kind() == Flag.Kind.TRUTH ? " for -" : " for flag -";
-      var why = wrong.text().endsWith("value out of range") ? "value out of range" : "parse error";
+      var why = invalid.text().endsWith("value out of range") ? "value out of range" : "parse error";
       throw new FlagException(what + GoQuote.quote(value) + where + name + ": " + why);
     }
   }

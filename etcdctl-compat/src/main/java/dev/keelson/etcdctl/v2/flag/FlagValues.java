@@ -21,7 +21,7 @@ public record FlagValues(Map<String, List<String>> given, Map<String, String> in
     return given.getOrDefault(flag, List.of());
   }
 
-  public boolean truth(String flag) {
+  public boolean bool(String flag) {
     return checked(() -> GoNumber.parseBool(text(flag)));
   }
 
@@ -38,15 +38,15 @@ public record FlagValues(Map<String, List<String>> given, Map<String, String> in
     return position < words.size() ? words.get(position) : "";
   }
 
-  private interface Reading<T> {
+  private interface ValueParser<T> {
     T value() throws GoSyntaxException;
   }
 
-  private static <T> T checked(Reading<T> reading) {
+  private static <T> T checked(ValueParser<T> parser) {
     try {
-      return reading.value();
-    } catch (GoSyntaxException wrong) {
-      throw new AssertionError("FlagReader accepted an invalid value: " + wrong.text(), wrong);
+      return parser.value();
+    } catch (GoSyntaxException invalid) {
+      throw new AssertionError("FlagReader accepted an invalid value: " + invalid.text(), invalid);
     }
   }
 }

@@ -10,8 +10,8 @@ public record Endpoint(String text, String scheme, String authority, String path
     try {
       var url = GoUrl.parse(text);
       return new Endpoint(text, url.scheme(), url.authority(), url.path());
-    } catch (GoSyntaxException wrong) {
-      throw new HttpException(wrong.text());
+    } catch (GoSyntaxException invalid) {
+      throw new HttpException(invalid.text());
     }
   }
 

@@ -9,16 +9,16 @@ import javax.net.ssl.SSLException;
 final class GoNetwork {
   private GoNetwork() {}
 
-  static String dial(Endpoint endpoint, IOException failure) {
+  static String dialError(Endpoint endpoint, IOException failure) {
     return switch (failure) {
       case UnknownHostException _ -> "dial tcp: lookup " + endpoint.host() + ": no such host";
-      case NoRouteToHostException _ -> dialed(endpoint) + "no route to host";
-      default -> dialed(endpoint) + reason(failure);
+      case NoRouteToHostException _ -> dialPrefix(endpoint) + "no route to host";
+      default -> dialPrefix(endpoint) + reason(failure);
     };
   }
 
   /** Returns the message for a failed handshake or a rejected client certificate. */
-  static String secure(SSLException failure) {
+  static String tlsError(SSLException failure) {
     var text = String.valueOf(failure.getMessage());
     if (text.contains("unable to find valid certification path") || text.contains("Empty issuer")) {
       return "x509: certificate signed by unknown authority";
@@ -29,11 +29,11 @@ final class GoNetwork {
     return "tls: " + text;
   }
 
-  static String read(Endpoint endpoint, IOException failure) {
+  static String readError(Endpoint endpoint, IOException failure) {
     return "read tcp " + endpoint.authority() + ": read: " + reason(failure);
   }
 
-  private static String dialed(Endpoint endpoint) {
+  private static String dialPrefix(Endpoint endpoint) {
     if (endpoint.isSocketFile()) {
       return "dial unix " + endpoint.authority() + ": connect: ";
     }

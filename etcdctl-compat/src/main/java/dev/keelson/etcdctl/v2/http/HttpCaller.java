@@ -37,25 +37,25 @@ public final class HttpCaller {
     preloaded.set(tls.preload());
   }
 
-  public HttpAnswer call(Endpoint endpoint, HttpRequest request, RequestTimeouts timeout) throws HttpException {
-    var where = endpoint;
-    var what = request;
+  public V2Response call(Endpoint endpoint, HttpRequest request, RequestTimeouts timeout) throws HttpException {
+    var target = endpoint;
+    var nextRequest = request;
     for (int i = 0; i <= REDIRECTS_MAX; i++) {
-      var answer = callOnce(where, what, timeout);
-      var location = answer.header("location");
-      if (answer.status() / 100 != 3 || location.isEmpty()) {
-        return answer;
+      var response = callOnce(target, nextRequest, timeout);
+      var location = response.header("location");
+      if (response.status() / 100 != 3 || location.isEmpty()) {
+        return response;
       }
       if (!location.startsWith("/")) {
-        where = Endpoint.parse(location);
-        location = where.path();
+        target = Endpoint.parse(location);
+        location = target.path();
       }
-      what = new HttpRequest(what.method(), location, what.headers(), what.body());
+      nextRequest = new HttpRequest(nextRequest.method(), location, nextRequest.headers(), nextRequest.body());
     }
     throw new HttpException("client: too many redirects");
   }
 
-  private HttpAnswer callOnce(Endpoint endpoint, HttpRequest request, RequestTimeouts timeout) throws HttpException {
+  private V2Response callOnce(Endpoint endpoint, HttpRequest request, RequestTimeouts timeout) throws HttpException {
     if (!endpoint.isSecure() && !endpoint.isSocketFile() && !endpoint.scheme().equals("http")) {
       throw new HttpException("unsupported protocol scheme \"" + endpoint.scheme() + "\"");
     }
@@ -67,14 +67,14 @@ public final class HttpCaller {
       // The header timeout restarts after the handshake, most of which is class loading in this process.
       var left = endpoint.isSecure() ? timeout.whole().atMost(timeout.head()) : head;
       return exchange(socket, endpoint, request, timeout, left);
-    } catch (SocketTimeoutException late) {
-      throw outOfTime(endpoint, timeout);
+    } catch (SocketTimeoutException timedOut) {
+      throw timeoutError(endpoint, timeout);
     } catch (SSLException refused) {
-      throw new HttpException(HttpException.Kind.OTHER, GoNetwork.secure(refused));
-    } catch (EOFException cut) {
-      throw new HttpException(HttpException.Kind.OTHER, String.valueOf(cut.getMessage()));
+      throw new HttpException(HttpException.Kind.OTHER, GoNetwork.tlsError(refused));
+    } catch (EOFException truncated) {
+      throw new HttpException(HttpException.Kind.OTHER, String.valueOf(truncated.getMessage()));
     } catch (IOException broken) {
-      throw new HttpException(HttpException.Kind.CONNECTION, GoNetwork.read(endpoint, broken));
+      throw new HttpException(HttpException.Kind.CONNECTION, GoNetwork.readError(endpoint, broken));
     }
   }
 
@@ -92,16 +92,16 @@ public final class HttpCaller {
       socket = connect(endpoint, head);
       socket.setSoTimeout(millis(head)); // for the handshake
       return endpoint.isSecure()
-          ? tls.over(preloaded.getAndSet(Optional.empty()), socket, endpoint.host(), endpoint.port()) : socket;
-    } catch (SocketTimeoutException late) {
+          ? tls.handshake(preloaded.getAndSet(Optional.empty()), socket, endpoint.host(), endpoint.port()) : socket;
+    } catch (SocketTimeoutException timedOut) {
       close(socket);
-      throw outOfTime(endpoint, timeout);
+      throw timeoutError(endpoint, timeout);
     } catch (SSLException refused) {
       close(socket);
-      throw new HttpException(HttpException.Kind.OTHER, GoNetwork.secure(refused));
+      throw new HttpException(HttpException.Kind.OTHER, GoNetwork.tlsError(refused));
     } catch (IOException refused) {
       close(socket);
-      throw new HttpException(HttpException.Kind.CONNECTION, GoNetwork.dial(endpoint, refused));
+      throw new HttpException(HttpException.Kind.CONNECTION, GoNetwork.dialError(endpoint, refused));
     }
   }
 
@@ -117,20 +117,20 @@ public final class HttpCaller {
       if (socket != null) {
         socket.close();
       }
-    } catch (IOException alreadyGone) {
+    } catch (IOException alreadyClosed) {
       // The socket is no longer needed.
     }
   }
 
-  private HttpAnswer exchange(
+  private V2Response exchange(
       Socket socket, Endpoint endpoint, HttpRequest request, RequestTimeouts timeout,
       Deadline head) throws IOException {
     send(socket, bytes(endpoint, request));
-    var answer = new AnswerReader(new BufferedInputStream(socket.getInputStream()));
+    var response = new ResponseReader(new BufferedInputStream(socket.getInputStream()));
     socket.setSoTimeout(millis(head));
-    answer.readHead();
+    response.readHead();
     socket.setSoTimeout(timeout.whole().isBounded() ? millis(timeout.whole()) : 0);
-    return answer.readBody();
+    return response.readBody();
   }
 
   /** A server's rejection of our certificate shows only now, possibly as a failed write. */
@@ -165,7 +165,7 @@ public final class HttpCaller {
     return all;
   }
 
-  private static HttpException outOfTime(Endpoint endpoint, RequestTimeouts timeout) {
+  private static HttpException timeoutError(Endpoint endpoint, RequestTimeouts timeout) {
     return timeout.whole().hasPassed()
         ? new HttpException(HttpException.Kind.DEADLINE, "context deadline exceeded")
         : new HttpException("client: endpoint " + endpoint.text() + " exceeded header timeout");

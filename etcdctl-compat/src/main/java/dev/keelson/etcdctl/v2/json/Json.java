@@ -17,17 +17,17 @@ public sealed interface Json {
   /** A number as it was written. */
   record Digits(String digits) implements Json {}
 
-  record Truth(boolean truth) implements Json {}
+  record Bool(boolean truth) implements Json {}
 
   /** Null, and every field that is not there. */
-  record Nothing() implements Json {}
+  record Null() implements Json {}
 
-  default boolean isNothing() {
-    return this instanceof Nothing;
+  default boolean isNull() {
+    return this instanceof Null;
   }
 
   default Json field(String name) {
-    return this instanceof Fields(var fields) ? fields.getOrDefault(name, new Nothing()) : new Nothing();
+    return this instanceof Fields(var fields) ? fields.getOrDefault(name, new Null()) : new Null();
   }
 
   default List<Json> items() {
@@ -43,7 +43,7 @@ public sealed interface Json {
   }
 
   default boolean truth() {
-    return this instanceof Truth(var truth) && truth;
+    return this instanceof Bool(var truth) && truth;
   }
 
   default List<String> texts() {

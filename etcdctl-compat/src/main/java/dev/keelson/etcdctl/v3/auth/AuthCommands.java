@@ -37,7 +37,7 @@ public final class AuthCommands {
 
   /** The root user must have the root role. If only that is missing, the role is granted first. */
   private static void enable(Session session) throws InterruptedException {
-    UserCommands.words(session, 0, "auth enable command does not accept any arguments");
+    UserCommands.requireArguments(session, 0, "auth enable command does not accept any arguments");
     try {
       enableWithRootRole(session);
     } catch (RpcException refused) {
@@ -50,22 +50,22 @@ public final class AuthCommands {
     var client = session.client();
     var request = AuthEnableRequest.getDefaultInstance();
     try {
-      client.once(Rpcs.authEnable(), request, session.deadline());
+      client.callOnce(Rpcs.authEnable(), request, session.deadline());
     } catch (RpcException refused) {
       if (!refused.status().text().equals("etcdserver: root user does not have root role")) {
         throw refused;
       }
       addRootRole(session);
       var grant = AuthUserGrantRoleRequest.newBuilder().setUser(ROOT).setRole(ROOT).build();
-      client.once(Rpcs.userGrantRole(), grant, session.deadline());
-      client.once(Rpcs.authEnable(), request, session.deadline());
+      client.callOnce(Rpcs.userGrantRole(), grant, session.deadline());
+      client.callOnce(Rpcs.authEnable(), request, session.deadline());
     }
   }
 
   private static void addRootRole(Session session) throws RpcException, InterruptedException {
     try {
       var request = AuthRoleAddRequest.newBuilder().setName(ROOT).build();
-      session.client().once(Rpcs.roleAdd(), request, session.deadline());
+      session.client().callOnce(Rpcs.roleAdd(), request, session.deadline());
     } catch (RpcException refused) {
       if (!refused.status().text().equals("etcdserver: role name already exists")) {
         throw refused;
@@ -74,15 +74,16 @@ public final class AuthCommands {
   }
 
   private static void disable(Session session) throws InterruptedException {
-    UserCommands.words(session, 0, "auth disable command does not accept any arguments");
-    session.change(Rpcs.authDisable(), AuthDisableRequest.getDefaultInstance());
+    UserCommands.requireArguments(session, 0, "auth disable command does not accept any arguments");
+    session.callOnce(Rpcs.authDisable(), AuthDisableRequest.getDefaultInstance());
     session.terminal().out().println("Authentication Disabled");
   }
 
   private static void status(Session session) throws InterruptedException {
-    UserCommands.words(session, 0, "auth status command does not accept any arguments");
-    var answer = session.ask(Rpcs.authStatus(), AuthStatusRequest.getDefaultInstance());
-    session.report(new DoneReport(answer, answer.getHeader(), "Authentication Status: " + answer.getEnabled() + "\n"
-        + "AuthRevision: " + Long.toUnsignedString(answer.getAuthRevision())));
+    UserCommands.requireArguments(session, 0, "auth status command does not accept any arguments");
+    var response = session.callWithRetry(Rpcs.authStatus(), AuthStatusRequest.getDefaultInstance());
+    session.report(new DoneReport(response, response.getHeader(), "Authentication Status: " + response.getEnabled()
+        + "\n"
+        + "AuthRevision: " + Long.toUnsignedString(response.getAuthRevision())));
   }
 }

@@ -4,12 +4,12 @@ import com.google.protobuf.Message;
 import dev.keelson.api.proto.etcd.ResponseHeader;
 import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.Report;
-import dev.keelson.etcdctl.v3.report.Text;
+import dev.keelson.etcdctl.v3.report.SimpleOutput;
 
 /** Prints a confirmation. */
 record DoneReport(Message message, ResponseHeader header, String text) implements Report {
   @Override
-  public void simple(Text lines) {
+  public void simple(SimpleOutput lines) {
     lines.line(text);
   }
 

@@ -1,23 +1,23 @@
 package dev.keelson.etcdctl.v3.auth;
 
 import dev.keelson.etcdctl.terminal.Failure;
-import dev.keelson.etcdctl.v3.session.Password;
+import dev.keelson.etcdctl.v3.session.PasswordReader;
 import dev.keelson.etcdctl.v3.session.Session;
 
 /** Reads a new password: typed twice on a terminal, or once from a script. */
 final class NewPassword {
   private NewPassword() {}
 
-  static String of(Session session, String user) throws InterruptedException {
-    var password = new Password(session.terminal());
-    if (!session.arguments().truth("interactive")) {
-      return password.line();
+  static String read(Session session, String user) throws InterruptedException {
+    var password = new PasswordReader(session.terminal());
+    if (!session.arguments().bool("interactive")) {
+      return password.readLine();
     }
-    var typed = password.ask("Password of " + user + ": ");
+    var typed = password.prompt("Password of " + user + ": ");
     if (typed.isEmpty()) {
       throw Failure.badArguments("empty password");
     }
-    var again = password.ask("Type password of " + user + " again for confirmation: ");
+    var again = password.prompt("Type password of " + user + " again for confirmation: ");
     if (!typed.equals(again)) {
       throw Failure.badArguments("given passwords are different");
     }

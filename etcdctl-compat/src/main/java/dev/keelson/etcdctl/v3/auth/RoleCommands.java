@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** The {@code role} commands. */
 final class RoleCommands {
   private static final List<Flag> RANGE = List.of(
-      Flag.truth("from-key", "apply to <key> and all keys that sort after it"),
-      Flag.truth("prefix", "apply to all keys that start with <key>"));
+      Flag.bool("from-key", "apply to <key> and all keys that sort after it"),
+      Flag.bool("prefix", "apply to all keys that start with <key>"));
 
   private RoleCommands() {}
 
@@ -50,26 +50,29 @@ final class RoleCommands {
   }
 
   private static void add(Session session) throws InterruptedException {
-    var role = UserCommands.words(session, 1, "role add command requires role name as its argument").getFirst();
-    var answer = session.change(Rpcs.roleAdd(), AuthRoleAddRequest.newBuilder().setName(role).build());
-    session.report(new DoneReport(answer, answer.getHeader(), "Role " + role + " created"));
+    var role = UserCommands.requireArguments(session, 1, "role add command requires role name as its argument")
+        .getFirst();
+    var response = session.callOnce(Rpcs.roleAdd(), AuthRoleAddRequest.newBuilder().setName(role).build());
+    session.report(new DoneReport(response, response.getHeader(), "Role " + role + " created"));
   }
 
   private static void delete(Session session) throws InterruptedException {
-    var role = UserCommands.words(session, 1, "role delete command requires role name as its argument").getFirst();
-    var answer = session.change(Rpcs.roleDelete(), AuthRoleDeleteRequest.newBuilder().setRole(role).build());
-    session.report(new DoneReport(answer, answer.getHeader(), "Role " + role + " deleted"));
+    var role = UserCommands.requireArguments(session, 1, "role delete command requires role name as its argument")
+        .getFirst();
+    var response = session.callOnce(Rpcs.roleDelete(), AuthRoleDeleteRequest.newBuilder().setRole(role).build());
+    session.report(new DoneReport(response, response.getHeader(), "Role " + role + " deleted"));
   }
 
   private static void show(Session session) throws InterruptedException {
-    var role = UserCommands.words(session, 1, "role get command requires role name as its argument").getFirst();
+    var role = UserCommands.requireArguments(session, 1, "role get command requires role name as its argument")
+        .getFirst();
     session.report(new RoleReport(
-        role, session.ask(Rpcs.roleGet(), AuthRoleGetRequest.newBuilder().setRole(role).build())));
+        role, session.callWithRetry(Rpcs.roleGet(), AuthRoleGetRequest.newBuilder().setRole(role).build())));
   }
 
   private static void list(Session session) throws InterruptedException {
-    UserCommands.words(session, 0, "role list command requires no arguments");
-    session.report(new RolesReport(session.ask(Rpcs.roleList(), AuthRoleListRequest.getDefaultInstance())));
+    UserCommands.requireArguments(session, 0, "role list command requires no arguments");
+    session.report(new RolesReport(session.callWithRetry(Rpcs.roleList(), AuthRoleListRequest.getDefaultInstance())));
   }
 
   private static void grant(Session session) throws InterruptedException {
@@ -82,10 +85,10 @@ final class RoleCommands {
     var range = range(session, words.subList(2, words.size()));
     var permission = Permission.newBuilder().setPermType(type).setKey(range.key()).setRangeEnd(range.end());
     var role = words.getFirst();
-    var answer = session.change(
+    var response = session.callOnce(
         Rpcs.roleGrantPermission(),
         AuthRoleGrantPermissionRequest.newBuilder().setName(role).setPerm(permission).build());
-    session.report(new DoneReport(answer, answer.getHeader(), "Role " + role + " updated"));
+    session.report(new DoneReport(response, response.getHeader(), "Role " + role + " updated"));
   }
 
   private static Permission.Type type(String text) {
@@ -105,13 +108,14 @@ final class RoleCommands {
     }
     var role = words.getFirst();
     var range = range(session, words.subList(1, words.size()));
-    var answer = session.change(Rpcs.roleRevokePermission(), AuthRoleRevokePermissionRequest.newBuilder()
+    var response = session.callOnce(Rpcs.roleRevokePermission(), AuthRoleRevokePermissionRequest.newBuilder()
         .setRole(role)
         .setKey(range.key())
         .setRangeEnd(range.end())
         .build());
     session.report(new DoneReport(
-        answer, answer.getHeader(), "Permission of " + title(words.get(1), range) + " is revoked from role " + role));
+        response, response.getHeader(), "Permission of " + title(words.get(1), range) + " is revoked from role "
+        + role));
   }
 
   private static String title(String key, KeyRange range) {
@@ -122,8 +126,8 @@ final class RoleCommands {
   }
 
   private static KeyRange range(Session session, List<String> words) {
-    var prefix = session.arguments().truth("prefix");
-    var from = session.arguments().truth("from-key");
+    var prefix = session.arguments().bool("prefix");
+    var from = session.arguments().bool("from-key");
     if (prefix && from) {
       throw Failure.badArguments("--from-key and --prefix flags are mutually exclusive");
     }
@@ -136,6 +140,6 @@ final class RoleCommands {
     if (prefix || from) {
       return prefix ? KeyRange.prefix(words.getFirst()) : KeyRange.from(words.getFirst());
     }
-    return words.size() == 1 ? KeyRange.one(words.getFirst()) : KeyRange.between(words.getFirst(), words.getLast());
+    return words.size() == 1 ? KeyRange.single(words.getFirst()) : KeyRange.between(words.getFirst(), words.getLast());
   }
 }

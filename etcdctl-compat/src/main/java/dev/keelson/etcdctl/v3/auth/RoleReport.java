@@ -5,13 +5,13 @@ import dev.keelson.api.proto.etcd.AuthRoleGetResponse;
 import dev.keelson.etcdctl.v3.kv.KeyRange;
 import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.Report;
-import dev.keelson.etcdctl.v3.report.Text;
+import dev.keelson.etcdctl.v3.report.SimpleOutput;
 import dev.keelson.etcdctl.v3.session.Words;
 
 /** Prints a role with its permissions. */
 record RoleReport(String role, AuthRoleGetResponse message) implements Report {
   @Override
-  public void simple(Text text) {
+  public void simple(SimpleOutput text) {
     text.line("Role " + role);
     text.line("KV Read:");
     ranges(text, Permission.Type.READ);
@@ -19,7 +19,7 @@ record RoleReport(String role, AuthRoleGetResponse message) implements Report {
     ranges(text, Permission.Type.WRITE);
   }
 
-  private void ranges(Text text, Permission.Type type) {
+  private void ranges(SimpleOutput text, Permission.Type type) {
     message.getPermList().stream()
         .filter(permission ->
             permission.getPermType() == type || permission.getPermType() == Permission.Type.READWRITE)

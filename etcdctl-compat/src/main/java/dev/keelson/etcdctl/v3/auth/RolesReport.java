@@ -4,13 +4,13 @@ import dev.keelson.api.proto.etcd.AuthRoleListResponse;
 import dev.keelson.base.GoQuote;
 import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.Report;
-import dev.keelson.etcdctl.v3.report.Text;
+import dev.keelson.etcdctl.v3.report.SimpleOutput;
 import java.util.stream.Collectors;
 
 /** Prints all roles. */
 record RolesReport(AuthRoleListResponse message) implements Report {
   @Override
-  public void simple(Text text) {
+  public void simple(SimpleOutput text) {
     message.getRolesList().forEach(text::line);
   }
 

@@ -29,14 +29,14 @@ final class UserCommands {
       case "user add" -> new Command<>(
           path, "<user name or user:password> [options]", "Create a user",
           List.of(INTERACTIVE, Flag.text("new-user-password", "", "password of the new user, instead of a prompt"),
-              Flag.truth("no-password", "create a user that authenticates only with a client certificate")),
+              Flag.bool("no-password", "create a user that authenticates only with a client certificate")),
           List.of("etcdctl user add ann:secret"), UserCommands::add);
       case "user delete" -> command(path, "<user name>", "Delete a user", "etcdctl user delete ann",
           UserCommands::delete);
       case "user list" -> command(path, "", "List the users", "etcdctl user list", UserCommands::list);
       case "user get" -> new Command<>(
           path, "<user name> [options]", "Show the roles of a user",
-          List.of(Flag.truth("detail", "also show each role's permissions")),
+          List.of(Flag.bool("detail", "also show each role's permissions")),
           List.of("etcdctl user get ann --detail"), UserCommands::show);
       case "user passwd" -> new Command<>(
           path, "<user name> [options]", "Change a user's password", List.of(INTERACTIVE),
@@ -55,81 +55,81 @@ final class UserCommands {
   }
 
   private static void add(Session session) throws InterruptedException {
-    var word = words(session, 1, "user add command requires user name as its argument").getFirst();
+    var word = requireArguments(session, 1, "user add command requires user name as its argument").getFirst();
     var request = AuthUserAddRequest.newBuilder();
     var colon = word.indexOf(':');
     var name = colon < 0 ? word : word.substring(0, colon);
     var given = session.arguments().text("new-user-password");
-    if (session.arguments().truth("no-password")) {
+    if (session.arguments().bool("no-password")) {
       request.setOptions(UserAddOptions.newBuilder().setNoPassword(true));
     } else if (!given.isEmpty()) {
       request.setPassword(given);
     } else if (colon >= 0) {
       request.setPassword(word.substring(colon + 1));
     } else {
-      request.setPassword(NewPassword.of(session, name));
+      request.setPassword(NewPassword.read(session, name));
     }
     if (name.isEmpty()) {
       throw Failure.badArguments("empty user name is not allowed");
     }
-    var answer = session.change(Rpcs.userAdd(), request.setName(name).build());
-    session.report(new DoneReport(answer, answer.getHeader(), "User " + name + " created"));
+    var response = session.callOnce(Rpcs.userAdd(), request.setName(name).build());
+    session.report(new DoneReport(response, response.getHeader(), "User " + name + " created"));
   }
 
   private static void delete(Session session) throws InterruptedException {
-    var name = words(session, 1, "user delete command requires user name as its argument").getFirst();
-    var answer = session.change(Rpcs.userDelete(), AuthUserDeleteRequest.newBuilder().setName(name).build());
-    session.report(new DoneReport(answer, answer.getHeader(), "User " + name + " deleted"));
+    var name = requireArguments(session, 1, "user delete command requires user name as its argument").getFirst();
+    var response = session.callOnce(Rpcs.userDelete(), AuthUserDeleteRequest.newBuilder().setName(name).build());
+    session.report(new DoneReport(response, response.getHeader(), "User " + name + " deleted"));
   }
 
   private static void list(Session session) throws InterruptedException {
-    words(session, 0, "user list command requires no arguments");
-    session.report(new UsersReport(session.ask(Rpcs.userList(), AuthUserListRequest.getDefaultInstance())));
+    requireArguments(session, 0, "user list command requires no arguments");
+    session.report(new UsersReport(session.callWithRetry(Rpcs.userList(), AuthUserListRequest.getDefaultInstance())));
   }
 
   private static void show(Session session) throws InterruptedException {
-    var name = words(session, 1, "user get command requires user name as its argument").getFirst();
-    var answer = session.ask(Rpcs.userGet(), AuthUserGetRequest.newBuilder().setName(name).build());
-    if (!session.arguments().truth("detail")) {
-      session.report(new UserReport(name, answer));
+    var name = requireArguments(session, 1, "user get command requires user name as its argument").getFirst();
+    var response = session.callWithRetry(Rpcs.userGet(), AuthUserGetRequest.newBuilder().setName(name).build());
+    if (!session.arguments().bool("detail")) {
+      session.report(new UserReport(name, response));
       return;
     }
     var out = session.terminal().out();
     out.println("User: " + name);
-    for (var role : answer.getRolesList()) {
+    for (var role : response.getRolesList()) {
       out.println("");
       session.report(new RoleReport(
-          role, session.ask(Rpcs.roleGet(), AuthRoleGetRequest.newBuilder().setRole(role).build())));
+          role, session.callWithRetry(Rpcs.roleGet(), AuthRoleGetRequest.newBuilder().setRole(role).build())));
     }
   }
 
   private static void password(Session session) throws InterruptedException {
-    var name = words(session, 1, "user passwd command requires user name as its argument").getFirst();
-    var password = NewPassword.of(session, name);
+    var name = requireArguments(session, 1, "user passwd command requires user name as its argument").getFirst();
+    var password = NewPassword.read(session, name);
     var request = AuthUserChangePasswordRequest.newBuilder().setName(name).setPassword(password).build();
-    var answer = session.change(Rpcs.userChangePassword(), request);
-    session.report(new DoneReport(answer, answer.getHeader(), "Password updated"));
+    var response = session.callOnce(Rpcs.userChangePassword(), request);
+    session.report(new DoneReport(response, response.getHeader(), "Password updated"));
   }
 
   private static void grant(Session session) throws InterruptedException {
-    var words = words(session, 2, "user grant command requires user name and role name as its argument");
+    var words = requireArguments(session, 2, "user grant command requires user name and role name as its argument");
     var request = AuthUserGrantRoleRequest.newBuilder().setUser(words.getFirst()).setRole(words.getLast()).build();
-    var answer = session.change(Rpcs.userGrantRole(), request);
+    var response = session.callOnce(Rpcs.userGrantRole(), request);
     session.report(new DoneReport(
-        answer, answer.getHeader(), "Role " + words.getLast() + " is granted to user " + words.getFirst()));
+        response, response.getHeader(), "Role " + words.getLast() + " is granted to user " + words.getFirst()));
   }
 
   private static void revoke(Session session) throws InterruptedException {
-    var words = words(session, 2, "user revoke-role requires user name and role name as its argument");
+    var words = requireArguments(session, 2, "user revoke-role requires user name and role name as its argument");
     var request = AuthUserRevokeRoleRequest.newBuilder().setName(words.getFirst()).setRole(words.getLast()).build();
-    var answer = session.change(Rpcs.userRevokeRole(), request);
+    var response = session.callOnce(Rpcs.userRevokeRole(), request);
     session.report(new DoneReport(
-        answer, answer.getHeader(), "Role " + words.getLast() + " is revoked from user " + words.getFirst()));
+        response, response.getHeader(), "Role " + words.getLast() + " is revoked from user " + words.getFirst()));
   }
 
-  static List<String> words(Session session, int count, String complaint) {
+  static List<String> requireArguments(Session session, int count, String message) {
     if (session.words().size() != count) {
-      throw Failure.badArguments(complaint);
+      throw Failure.badArguments(message);
     }
     return session.words();
   }

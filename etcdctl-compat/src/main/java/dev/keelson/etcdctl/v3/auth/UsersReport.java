@@ -4,12 +4,12 @@ import dev.keelson.api.proto.etcd.AuthUserListResponse;
 import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.Report;
 import dev.keelson.etcdctl.v3.report.Reporter;
-import dev.keelson.etcdctl.v3.report.Text;
+import dev.keelson.etcdctl.v3.report.SimpleOutput;
 
 /** Prints all users. */
 record UsersReport(AuthUserListResponse message) implements Report {
   @Override
-  public void simple(Text text) {
+  public void simple(SimpleOutput text) {
     message.getUsersList().forEach(text::line);
   }
 

@@ -25,7 +25,7 @@ public final class CheckCommands {
   private static List<Flag> flags(String prefix) {
     return List.of(Flag.text("load", "s", "workload size: s (small), m (medium), l (large) or xl (extra large)"),
         Flag.text("prefix", prefix, "prefix of the test keys"),
-        Flag.truth("auto-compact", "compact the history after the test"),
-        Flag.truth("auto-defrag", "defragment the endpoints after the test"));
+        Flag.bool("auto-compact", "compact the history after the test"),
+        Flag.bool("auto-defrag", "defragment the endpoints after the test"));
   }
 }

@@ -89,10 +89,10 @@ final class DatascaleCommand {
     var request = PutRequest.newBuilder().setKey(prefix.concat(ByteString.copyFrom(key)))
         .setValue(ByteString.copyFrom(new byte[VALUE_BYTES])).build();
     try {
-      client.once(Rpcs.put(), request, Deadline.never(session.terminal().time()));
+      client.callOnce(Rpcs.put(), request, Deadline.never(session.terminal().time()));
     } catch (RpcException refused) {
       errors.merge(ErrorText.of(refused.status()), 1, Integer::sum);
-    } catch (InterruptedException ended) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }

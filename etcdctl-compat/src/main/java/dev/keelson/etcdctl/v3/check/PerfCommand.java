@@ -23,19 +23,19 @@ final class PerfCommand {
     keys.requireNone(".");
     var result = new PerfRun(session.client(), load, keys.prefix(), session.terminal()).run();
     keys.delete();
-    verdict(session, load, result);
+    printVerdict(session, load, result);
   }
 
-  private static void verdict(Session session, PerfLoad load, PerfRun.Result result) {
+  private static void printVerdict(Session session, PerfLoad load, PerfRun.Result result) {
     var verdicts = List.of(
-        say(session, result.failures() == 0, "", "too many errors: " + result.failures()),
-        say(session, result.perSecond() >= THROUGHPUT_SHARE_MIN * load.writesPerSecond(),
+        printCheck(session, result.failures() == 0, "", "too many errors: " + result.failures()),
+        printCheck(session, result.perSecond() >= THROUGHPUT_SHARE_MIN * load.writesPerSecond(),
             "Throughput is " + (long) result.perSecond() + " writes/s",
             "Throughput too low: " + (long) result.perSecond() + " writes/s"),
-        say(session, result.slowestSeconds() <= SLOWEST_SECONDS_MAX,
+        printCheck(session, result.slowestSeconds() <= SLOWEST_SECONDS_MAX,
             "Slowest request took " + seconds(result.slowestSeconds()),
             "Slowest request took too long: " + seconds(result.slowestSeconds())),
-        say(session, result.deviationSeconds() <= DEVIATION_SECONDS_MAX,
+        printCheck(session, result.deviationSeconds() <= DEVIATION_SECONDS_MAX,
             "Stddev is " + seconds(result.deviationSeconds()),
             "Stddev too high: " + seconds(result.deviationSeconds())));
     var good = !verdicts.contains(false);
@@ -45,8 +45,8 @@ final class PerfCommand {
     }
   }
 
-  private static boolean say(Session session, boolean passes, String praise, String blame) {
-    var text = passes ? praise : blame;
+  private static boolean printCheck(Session session, boolean passes, String passText, String failText) {
+    var text = passes ? passText : failText;
     if (!text.isEmpty()) {
       session.terminal().out().println((passes ? "PASS: " : "FAIL: ") + text);
     }

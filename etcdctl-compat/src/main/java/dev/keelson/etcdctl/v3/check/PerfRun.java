@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Writes at a constant rate from many threads, which share only the two queues with the command's thread. */
 final class PerfRun {
-  private static final Duration LENGTH = Duration.ofSeconds(60);
+  private static final Duration DURATION = Duration.ofSeconds(60);
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
   private static final int KEY_BYTES = 256;
 
@@ -34,7 +34,7 @@ final class PerfRun {
   /** One ticket permits one write. The queue holds a backlog of at most one second. */
   private final BlockingQueue<Long> tickets;
   private final BlockingQueue<Double> latencies;
-  private int portions;
+  private int batches;
   private long issued;
 
   PerfRun(Client client, PerfLoad load, ByteString prefix, Terminal terminal) {
@@ -44,11 +44,11 @@ final class PerfRun {
     this.terminal = terminal;
     time = terminal.time();
     tickets = new ArrayBlockingQueue<>(load.writesPerSecond());
-    latencies = new ArrayBlockingQueue<>(load.writesPerSecond() * (int) LENGTH.toSeconds());
+    latencies = new ArrayBlockingQueue<>(load.writesPerSecond() * (int) DURATION.toSeconds());
   }
 
   Result run() throws InterruptedException {
-    var end = Deadline.after(LENGTH, time);
+    var end = Deadline.after(DURATION, time);
     var beginNanos = time.monotonicNanos();
     var writers = new ArrayList<Thread>();
     for (var i = 0; i < load.clients(); i++) {
@@ -63,16 +63,16 @@ final class PerfRun {
 
   /** Issues the tickets in small batches, so that the pace is even. */
   private void issueTickets(Deadline end) throws InterruptedException {
-    var perPortion = load.writesPerSecond() / 50.0;
+    var perBatch = load.writesPerSecond() / 50.0;
     var _ = Wait.atMost(end.left()).every(Duration.ofMillis(20)).on(time).until(() -> {
       if (end.hasPassed()) {
         return true;
       }
-      portions++;
-      while (issued < perPortion * portions && !end.hasPassed()) {
+      batches++;
+      while (issued < perBatch * batches && !end.hasPassed()) {
         tickets.offer(issued++, end.nanosLeft(), TimeUnit.NANOSECONDS);
       }
-      if (portions % 50 == 0) {
+      if (batches % 50 == 0) {
         terminal.err().print(".");
         terminal.err().flush();
       }
@@ -87,29 +87,29 @@ final class PerfRun {
       while (!end.hasPassed()) {
         var ticket = tickets.poll(end.nanosLeft(), TimeUnit.NANOSECONDS);
         if (ticket != null) {
-          latencies.offer(seconds(ticket));
+          latencies.offer(timedPut(ticket));
         }
       }
-    } catch (InterruptedException ended) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
 
   /** Writes one key, and returns the latency, or -1 on failure. */
-  private double seconds(long number) throws InterruptedException {
+  private double timedPut(long number) throws InterruptedException {
     var text = Long.toString(number);
     var key = prefix.concat(ByteString.copyFromUtf8("0".repeat(Math.max(0, KEY_BYTES - text.length())) + text));
     var request = PutRequest.newBuilder().setKey(key).setValue(PerfCommand.value()).build();
     var beginNanos = time.monotonicNanos();
     try {
-      client.once(Rpcs.put(), request, Deadline.after(WRITE_TIMEOUT, time));
+      client.callOnce(Rpcs.put(), request, Deadline.after(WRITE_TIMEOUT, time));
       return (time.monotonicNanos() - beginNanos) / 1e9;
     } catch (RpcException refused) {
       return -1;
     }
   }
 
-  private Result result(double lastedSeconds) {
+  private Result result(double elapsedSeconds) {
     var all = List.copyOf(latencies);
     var good = all.stream().filter(seconds -> seconds >= 0).toList();
     var statistics = new DoubleSummaryStatistics();
@@ -117,7 +117,7 @@ final class PerfRun {
     var variance = good.stream().mapToDouble(seconds -> Math.pow(seconds - statistics.getAverage(), 2)).sum()
         / Math.max(1, good.size());
     return new Result(
-        good.size() / Math.min(lastedSeconds, (double) LENGTH.toSeconds()), Math.max(0, statistics.getMax()),
+        good.size() / Math.min(elapsedSeconds, (double) DURATION.toSeconds()), Math.max(0, statistics.getMax()),
         Math.sqrt(variance), all.size() - (long) good.size());
   }
 }

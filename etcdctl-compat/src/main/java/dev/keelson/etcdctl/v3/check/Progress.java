@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A progress line with the remaining time. */
 final class Progress {
-  private static final Duration BETWEEN = Duration.ofMillis(200);
+  private static final Duration REFRESH_INTERVAL = Duration.ofMillis(200);
 
   private final Terminal terminal;
   private final int total;
@@ -23,7 +23,7 @@ final class Progress {
   void follow(AtomicInteger done) throws InterruptedException {
     var time = terminal.time();
     long beginNanos = time.monotonicNanos();
-    var _ = Wait.forever().every(BETWEEN).on(time).until(() -> {
+    var _ = Wait.forever().every(REFRESH_INTERVAL).on(time).until(() -> {
       int now = done.get();
       if (now < total) {
         long seconds = (time.monotonicNanos() - beginNanos) / Math.max(1, now) * (total - now) / 1_000_000_000;

@@ -14,7 +14,7 @@ import java.time.Duration;
 /** Reads a server's memory usage from its metrics. */
 final class ServerMemory {
   private static final String METRIC = "process_resident_memory_bytes";
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final String endpoint;
   private final Session session;
@@ -29,9 +29,9 @@ final class ServerMemory {
     var out = session.terminal().out();
     var url = (endpoint.contains("://") ? endpoint : "http://" + endpoint) + "/metrics";
     try {
-      var timeout = new RequestTimeouts(LIMIT, Deadline.after(LIMIT, session.terminal().time()));
-      var page = new HttpCaller(session.tlsFiles()).call(Endpoint.parse(url), HttpRequest.get("/metrics"), timeout);
-      var line = page.body().lines().filter(text -> text.startsWith(METRIC + " ")).findFirst();
+      var timeout = new RequestTimeouts(TIMEOUT, Deadline.after(TIMEOUT, session.terminal().time()));
+      var response = new HttpCaller(session.tlsFiles()).call(Endpoint.parse(url), HttpRequest.get("/metrics"), timeout);
+      var line = response.body().lines().filter(text -> text.startsWith(METRIC + " ")).findFirst();
       if (line.isPresent()) {
         return Double.parseDouble(line.get().substring(METRIC.length()).strip());
       }

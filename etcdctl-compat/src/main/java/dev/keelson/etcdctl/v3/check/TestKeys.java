@@ -31,12 +31,12 @@ final class TestKeys {
   }
 
   /** Fails if the prefix has keys. The argument is appended to the error message. */
-  void requireNone(String stop) throws InterruptedException {
-    var existing = session.ask(Rpcs.range(), RangeRequest.newBuilder()
+  void requireNone(String punctuation) throws InterruptedException {
+    var existing = session.callWithRetry(Rpcs.range(), RangeRequest.newBuilder()
         .setKey(range.key()).setRangeEnd(range.end()).setLimit(1).build());
     if (existing.getKvsCount() > 0) {
       throw new Failure(ExitCode.INVALID_INPUT,
-          "prefix \"" + name + "\" has keys. Delete with etcdctl del --prefix " + name + " first" + stop);
+          "prefix \"" + name + "\" has keys. Delete with etcdctl del --prefix " + name + " first" + punctuation);
     }
   }
 
@@ -44,14 +44,14 @@ final class TestKeys {
   void delete() throws InterruptedException {
     var arguments = session.arguments();
     var out = session.terminal().out();
-    var revision = session.change(Rpcs.deleteRange(), DeleteRangeRequest.newBuilder()
+    var revision = session.callOnce(Rpcs.deleteRange(), DeleteRangeRequest.newBuilder()
         .setKey(range.key()).setRangeEnd(range.end()).build()).getHeader().getRevision();
-    if (arguments.truth("auto-compact")) {
+    if (arguments.bool("auto-compact")) {
       out.println("Compacting with revision " + revision);
-      session.change(Rpcs.compact(), CompactionRequest.newBuilder().setRevision(revision).build());
+      session.callOnce(Rpcs.compact(), CompactionRequest.newBuilder().setRevision(revision).build());
       out.println("Compacted with revision " + revision);
     }
-    if (arguments.truth("auto-defrag")) {
+    if (arguments.bool("auto-defrag")) {
       for (var endpoint : session.client().endpoints()) {
         out.println("Defragmenting \"" + endpoint + "\"");
         defragment(endpoint);
@@ -61,8 +61,8 @@ final class TestKeys {
   }
 
   private void defragment(String endpoint) throws InterruptedException {
-    try (var member = session.client().only(endpoint)) {
-      member.once(Rpcs.defragment(), DefragmentRequest.getDefaultInstance(),
+    try (var member = session.client().forEndpoint(endpoint)) {
+      member.callOnce(Rpcs.defragment(), DefragmentRequest.getDefaultInstance(),
           Deadline.never(session.terminal().time()));
     } catch (RpcException refused) {
       throw Failure.error(ErrorText.of(refused.status()));

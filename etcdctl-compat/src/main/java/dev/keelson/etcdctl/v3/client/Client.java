@@ -26,7 +26,7 @@ public final class Client implements AutoCloseable {
   /** The pause of etcd's client, without its 10% jitter. */
   private static final Duration BACKOFF = Duration.ofMillis(25);
   /** The errors after which a new login can help. */
-  private static final Set<String> TOKEN_IS_OLD = Set.of(
+  private static final Set<String> STALE_TOKEN_ERRORS = Set.of(
       "etcdserver: invalid auth token", "etcdserver: revision of auth store is old", "etcdserver: user name is empty");
 
   private final ClientSettings settings;
@@ -35,8 +35,8 @@ public final class Client implements AutoCloseable {
   private final boolean direct;
   private final SharedEndpoints endpoints;
   private final RetryLog log;
-  private volatile List<HeaderField> extra = List.of();
-  private SentBefore sentBefore = SentBefore.NOTHING;
+  private volatile List<HeaderField> authHeaders = List.of();
+  private RecordedCalls recorded = RecordedCalls.NONE;
 
   public Client(ClientSettings settings, RetryLog log, Time time) {
     this(settings, false, log, time);
@@ -54,18 +54,18 @@ public final class Client implements AutoCloseable {
 
   /** Continues a command of {@code etcdctl-quick}. Calls that it has made return its recorded responses. */
   public void resume(Handover handover) {
-    sentBefore = new SentBefore(handover);
+    recorded = new RecordedCalls(handover);
   }
 
   /** Sends a token that the caller has obtained, instead of logging in. */
   public void useToken(String token) {
-    extra = List.of(new HeaderField("token", token));
+    authHeaders = List.of(new HeaderField("token", token));
   }
 
   /** Gets a token for the user of the settings, if there is one. A cluster without users needs none. */
   public void logIn(Deadline deadline) throws RpcException, InterruptedException {
     var login = settings.login();
-    if (!login.isSomebody()) {
+    if (!login.hasUser()) {
       return;
     }
     var request = AuthenticateRequest.newBuilder().setName(login.name()).setPassword(login.password()).build();
@@ -79,24 +79,24 @@ public final class Client implements AutoCloseable {
   }
 
   /** Sends a request that is safe to repeat, and retries it while endpoints are unavailable. */
-  public <Q extends MessageLite, A extends MessageLite> A ask(Rpc<Q, A> rpc, Q request, Deadline deadline)
+  public <Q extends MessageLite, A extends MessageLite> A callWithRetry(Rpc<Q, A> rpc, Q request, Deadline deadline)
       throws RpcException, InterruptedException {
-    return loggedIn(rpc, request, deadline, true);
+    return callWithLogin(rpc, request, deadline, true);
   }
 
   /** Sends a request that must not be repeated. Retries only if no server can have processed it. */
-  public <Q extends MessageLite, A extends MessageLite> A once(Rpc<Q, A> rpc, Q request, Deadline deadline)
+  public <Q extends MessageLite, A extends MessageLite> A callOnce(Rpc<Q, A> rpc, Q request, Deadline deadline)
       throws RpcException, InterruptedException {
-    return loggedIn(rpc, request, deadline, false);
+    return callWithLogin(rpc, request, deadline, false);
   }
 
   /** Logs in again and retries if the token was rejected, in which case the request had no effect. */
-  private <Q extends MessageLite, A extends MessageLite> A loggedIn(
+  private <Q extends MessageLite, A extends MessageLite> A callWithLogin(
       Rpc<Q, A> rpc, Q request, Deadline deadline, boolean repeatable) throws RpcException, InterruptedException {
     try {
       return call(rpc, request, deadline, repeatable);
     } catch (RpcException refused) {
-      if (!settings.login().isSomebody() || !TOKEN_IS_OLD.contains(refused.status().text())) {
+      if (!settings.login().hasUser() || !STALE_TOKEN_ERRORS.contains(refused.status().text())) {
         throw refused;
       }
       logIn(deadline);
@@ -128,15 +128,15 @@ public final class Client implements AutoCloseable {
 
   private <Q extends MessageLite, A extends MessageLite> A attempt(Rpc<Q, A> rpc, Q request, Deadline deadline)
       throws RpcException, InterruptedException {
-    var received = sentBefore.answer(rpc, deadline);
+    var received = recorded.nextResponse(rpc, deadline);
     if (received != null) {
       return received;
     }
     var reached = endpoints.reach(deadline);
     // etcd 3.4 refuses even a login that carries an expired token.
-    var metadata = metadata(reached.endpoint(), request instanceof AuthenticateRequest ? List.of() : extra);
+    var metadata = metadata(reached.endpoint(), request instanceof AuthenticateRequest ? List.of() : authHeaders);
     return Call.unary(
-        rpc.within(settings.limits()), request, metadata, reached.connection(), deadline,
+        rpc.withLimits(settings.limits()), request, metadata, reached.connection(), deadline,
         () -> endpoints.avoid(reached));
   }
 
@@ -148,14 +148,14 @@ public final class Client implements AutoCloseable {
    */
   public <Q extends MessageLite, A extends MessageLite> Call<Q, A> open(
       Rpc<Q, A> rpc, boolean requireLeader, Deadline deadline) throws RpcException, InterruptedException {
-    if (!extra.isEmpty()) {
+    if (!authHeaders.isEmpty()) {
       logIn(deadline);
     }
     var reached = endpoints.reach(deadline);
     Threads.start("keep-alive", new KeepAlive(reached.connection(), settings, time));
-    var metadata = metadata(reached.endpoint(), extra);
+    var metadata = metadata(reached.endpoint(), authHeaders);
     return Call.start(
-        rpc.within(settings.limits()), requireLeader ? metadata.with("hasleader", "true") : metadata,
+        rpc.withLimits(settings.limits()), requireLeader ? metadata.with("hasleader", "true") : metadata,
         reached.connection(), Deadline.never(time), () -> endpoints.avoid(reached));
   }
 
@@ -164,26 +164,26 @@ public final class Client implements AutoCloseable {
   }
 
   /** Returns a client with the same settings and token for other endpoints. */
-  public Client at(List<String> others) {
-    var client = new Client(settings.at(others), log, time);
-    client.extra = extra;
+  public Client withEndpoints(List<String> others) {
+    var client = new Client(settings.withEndpoints(others), log, time);
+    client.authHeaders = authHeaders;
     return client;
   }
 
   /** Returns a client for exactly one member, without failover. */
-  public Client only(String endpoint) {
-    var client = new Client(settings.at(List.of(endpoint)), true, log, time);
-    client.extra = extra;
-    client.sentBefore = sentBefore;
+  public Client forEndpoint(String endpoint) {
+    var client = new Client(settings.withEndpoints(List.of(endpoint)), true, log, time);
+    client.authHeaders = authHeaders;
+    client.recorded = recorded;
     return client;
   }
 
   /** Returns a client for another cluster, with the same timeouts and limits. */
-  public Client to(String endpoint, Security security, ClientSettings.Login login) {
-    var there = new ClientSettings(
+  public Client forCluster(String endpoint, Security security, ClientSettings.Login login) {
+    var otherSettings = new ClientSettings(
         List.of(endpoint.split(",")), settings.dialTimeout(), settings.keepAliveTime(), settings.keepAliveTimeout(),
         settings.limits(), security, login);
-    return new Client(there, log, time);
+    return new Client(otherSettings, log, time);
   }
 
   public List<String> endpoints() {

@@ -15,9 +15,9 @@ public record ClientSettings(
     Login login) {
   /** The credentials. An empty name means no login. */
   public record Login(String name, String password) {
-    public static final Login NOBODY = new Login("", "");
+    public static final Login ANONYMOUS = new Login("", "");
 
-    public boolean isSomebody() {
+    public boolean hasUser() {
       return !name.isEmpty();
     }
   }
@@ -26,7 +26,7 @@ public record ClientSettings(
     endpoints = List.copyOf(endpoints);
   }
 
-  public ClientSettings at(List<String> others) {
+  public ClientSettings withEndpoints(List<String> others) {
     return new ClientSettings(others, dialTimeout, keepAliveTime, keepAliveTimeout, limits, security, login);
   }
 }

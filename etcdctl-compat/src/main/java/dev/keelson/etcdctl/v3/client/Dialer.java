@@ -24,8 +24,8 @@ final class Dialer {
     var socket = file.isPresent() ? UnixSocket.connect(file.get()) : connect(endpoint, millis);
     try {
       socket.setSoTimeout(millis);
-      return Connection.over(isSecure(endpoint)
-          ? security.files().over(socket, endpoint.host(), endpoint.port(), HTTP2)
+      return Connection.open(isSecure(endpoint)
+          ? security.files().handshake(socket, endpoint.host(), endpoint.port(), HTTP2)
           : socket);
     } catch (IOException failed) {
       socket.close();
@@ -44,6 +44,6 @@ final class Dialer {
   }
 
   boolean isSecure(Endpoint endpoint) {
-    return endpoint.secure() || (security.isWanted() && !endpoint.text().startsWith("http://"));
+    return endpoint.secure() || (security.defaultsToTls() && !endpoint.text().startsWith("http://"));
   }
 }

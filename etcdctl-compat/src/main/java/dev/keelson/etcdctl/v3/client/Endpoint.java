@@ -28,7 +28,7 @@ public record Endpoint(String text, String host, int port, boolean secure, Optio
   }
 
   /** Returns Go's message for a failure to connect. */
-  String complaint(IOException unreachable) {
+  String dialError(IOException unreachable) {
     return socketFile.map(file -> DialError.text(file, unreachable))
         .orElseGet(() -> DialError.text(host, port, unreachable));
   }

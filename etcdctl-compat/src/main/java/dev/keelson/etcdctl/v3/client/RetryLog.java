@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class RetryLog {
   private final Terminal terminal;
   private final Supplier<RandomGenerator> random;
-  private @Nullable UUID client;
+  private @Nullable UUID clientId;
 
   /** @param random used at the first failure only: most commands have none, and creating it is slow */
   public RetryLog(Terminal terminal, Supplier<RandomGenerator> random) {
@@ -25,20 +25,20 @@ public final class RetryLog {
   }
 
   void failed(List<String> endpoints, boolean direct, int attempt, Status status) {
-    var target = direct ? "passthrough:///" : "endpoint://client-" + client() + "/";
-    terminal.complain("{\"level\":\"warn\",\"ts\":\"" + timestamp() + "\","
+    var target = direct ? "passthrough:///" : "endpoint://client-" + clientId() + "/";
+    terminal.printError("{\"level\":\"warn\",\"ts\":\"" + timestamp() + "\","
         + "\"caller\":\"clientv3/retry_interceptor.go:62\",\"msg\":\"retrying of unary invoker failed\",\"target\":"
         + GoQuote.quote(target + authority(endpoints, direct)) + ",\"attempt\":" + attempt
         + ",\"error\":" + GoQuote.quote(status.toString()) + "}");
   }
 
   /** Returns the ID that all log lines share, even if several calls fail at once. */
-  private synchronized UUID client() {
-    if (client == null) {
-      var chance = random.get();
-      client = new UUID(chance.nextLong(), chance.nextLong());
+  private synchronized UUID clientId() {
+    if (clientId == null) {
+      var generator = random.get();
+      clientId = new UUID(generator.nextLong(), generator.nextLong());
     }
-    return client;
+    return clientId;
   }
 
   /** Returns the first endpoint without its scheme, except for a direct client's Unix socket. */
@@ -52,13 +52,14 @@ public final class RetryLog {
   private String timestamp() {
     var now = ZonedDateTime.ofInstant(SystemTime.CLOCK.instant(), ZoneId.systemDefault());
     var offset = now.getOffset().getTotalSeconds() / 60;
-    var zone = offset == 0 ? "Z" : (offset < 0 ? "-" : "+") + two(Math.abs(offset) / 60) + two(Math.abs(offset) % 60);
-    return now.getYear() + "-" + two(now.getMonthValue()) + "-" + two(now.getDayOfMonth()) + "T" + two(now.getHour())
-        + ":" + two(now.getMinute()) + ":" + two(now.getSecond()) + "."
+    var zone = offset == 0 ? "Z" : (offset < 0 ? "-" : "+") + twoDigits(Math.abs(offset) / 60)
+        + twoDigits(Math.abs(offset) % 60);
+    return now.getYear() + "-" + twoDigits(now.getMonthValue()) + "-" + twoDigits(now.getDayOfMonth()) + "T"
+        + twoDigits(now.getHour()) + ":" + twoDigits(now.getMinute()) + ":" + twoDigits(now.getSecond()) + "."
         + String.valueOf(1_000 + now.getNano() / 1_000_000).substring(1) + zone;
   }
 
-  private static String two(int number) {
+  private static String twoDigits(int number) {
     return number < 10 ? "0" + number : Integer.toString(number);
   }
 }

@@ -253,7 +253,7 @@ public final class Rpcs {
     return rpc("Auth/RoleRevokePermission", AuthRoleRevokePermissionResponse.parser());
   }
 
-  private static <Q extends MessageLite, A extends MessageLite> Rpc<Q, A> rpc(String method, Parser<A> answers) {
-    return new Rpc<>("/etcdserverpb." + method, answers);
+  private static <Q extends MessageLite, A extends MessageLite> Rpc<Q, A> rpc(String method, Parser<A> parser) {
+    return new Rpc<>("/etcdserverpb." + method, parser);
   }
 }

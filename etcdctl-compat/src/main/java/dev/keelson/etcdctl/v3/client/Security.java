@@ -7,7 +7,7 @@ public record Security(TlsFiles files, boolean plain) {
   public static final Security NONE = new Security(TlsFiles.NONE, true);
 
   /** Whether TLS is used for endpoints without a scheme. */
-  boolean isWanted() {
+  boolean defaultsToTls() {
     return files.isGiven() || !plain;
   }
 }

@@ -24,9 +24,9 @@ final class SharedEndpoints implements AutoCloseable {
   /** The pause after all endpoints have failed. grpc-go starts with one second. */
   private static final Duration PAUSE = Duration.ofMillis(250);
 
-  record Reached(Endpoint endpoint, Connection connection) {}
+  record Connected(Endpoint endpoint, Connection connection) {}
 
-  private final ReentrantLock choice = new ReentrantLock();
+  private final ReentrantLock lock = new ReentrantLock();
   private final List<Endpoint> endpoints;
   private final Dialer dialer;
   private final Duration dialTimeout;
@@ -35,9 +35,9 @@ final class SharedEndpoints implements AutoCloseable {
   private int next;
   /** Go's message for the last failure to connect, or empty. */
   private String lastFailure = "";
-  private @Nullable Reached current;
+  private @Nullable Connected current;
   /** The newest connection to each endpoint, which may have ended. */
-  private final Map<String, Reached> opened = new HashMap<>();
+  private final Map<String, Connected> opened = new HashMap<>();
 
   SharedEndpoints(List<Endpoint> endpoints, boolean direct, Dialer dialer, Duration dialTimeout, Time time) {
     this.endpoints = List.copyOf(endpoints);
@@ -48,8 +48,8 @@ final class SharedEndpoints implements AutoCloseable {
   }
 
   /** Returns the current connection, or connects to the first reachable endpoint. */
-  Reached reach(Deadline deadline) throws RpcException, InterruptedException {
-    if (!choice.tryLock(deadline.nanosLeft(), TimeUnit.NANOSECONDS)) {
+  Connected reach(Deadline deadline) throws RpcException, InterruptedException {
+    if (!lock.tryLock(deadline.nanosLeft(), TimeUnit.NANOSECONDS)) {
       throw new RpcException(StatusCode.DEADLINE_EXCEEDED, "context deadline exceeded");
     }
     try {
@@ -59,27 +59,27 @@ final class SharedEndpoints implements AutoCloseable {
       current = connect(deadline);
       return current;
     } finally {
-      choice.unlock();
+      lock.unlock();
     }
   }
 
-  private Reached connect(Deadline deadline) throws RpcException, InterruptedException {
+  private Connected connect(Deadline deadline) throws RpcException, InterruptedException {
     return Wait.atMost(deadline.left()).every(PAUSE).on(time).untilPresent(() -> dialEach(deadline))
-        .orElseThrow(() -> new RpcException(StatusCode.DEADLINE_EXCEEDED, complaint()));
+        .orElseThrow(() -> new RpcException(StatusCode.DEADLINE_EXCEEDED, failureMessage()));
   }
 
-  private Optional<Reached> dialEach(Deadline deadline) {
+  private Optional<Connected> dialEach(Deadline deadline) {
     for (var tried = 0; tried < endpoints.size() && !deadline.hasPassed(); tried++) {
-      var reached = dial(endpoints.get(next++ % endpoints.size()), deadline);
-      if (reached != null) {
-        return Optional.of(reached);
+      var connected = dial(endpoints.get(next++ % endpoints.size()), deadline);
+      if (connected != null) {
+        return Optional.of(connected);
       }
     }
     return Optional.empty();
   }
 
   /** Returns grpc-go's message, which names the cause only for a client of a single member. */
-  private String complaint() {
+  private String failureMessage() {
     if (lastFailure.isEmpty()) {
       return "context deadline exceeded";
     }
@@ -88,18 +88,18 @@ final class SharedEndpoints implements AutoCloseable {
         : "latest balancer error: all SubConns are in TransientFailure";
   }
 
-  private @Nullable Reached dial(Endpoint endpoint, Deadline deadline) {
+  private @Nullable Connected dial(Endpoint endpoint, Deadline deadline) {
     var known = opened.get(endpoint.text());
     if (known != null && !known.connection().hasEnded()) {
       return known;
     }
     try {
-      var reached = new Reached(endpoint, dialer.dial(endpoint, deadline.atMost(dialTimeout).left()));
-      opened.put(endpoint.text(), reached);
-      return reached;
+      var connected = new Connected(endpoint, dialer.dial(endpoint, deadline.atMost(dialTimeout).left()));
+      opened.put(endpoint.text(), connected);
+      return connected;
     } catch (IOException unreachable) {
       if (!deadline.hasPassed()) {
-        lastFailure = endpoint.complaint(unreachable);
+        lastFailure = endpoint.dialError(unreachable);
       }
       return null;
     }
@@ -107,29 +107,29 @@ final class SharedEndpoints implements AutoCloseable {
 
   @Override
   public void close() {
-    if (!choice.tryLock()) {
+    if (!lock.tryLock()) {
       return; // a lease keep-alive may try to connect for the whole TTL, and must not delay the exit
     }
     try {
-      opened.values().forEach(reached -> reached.connection().close());
+      opened.values().forEach(connected -> connected.connection().close());
       opened.clear();
       current = null;
     } finally {
-      choice.unlock();
+      lock.unlock();
     }
   }
 
   /** Makes the next call use another endpoint, if there is one. */
-  void avoid(Reached useless) {
-    if (!choice.tryLock()) {
+  void avoid(Connected failed) {
+    if (!lock.tryLock()) {
       return; // another thread is connecting, so it has left this endpoint already
     }
     try {
-      if (current != null && current.connection().equals(useless.connection()) && endpoints.size() > 1) {
+      if (current != null && current.connection().equals(failed.connection()) && endpoints.size() > 1) {
         current = null;
       }
     } finally {
-      choice.unlock();
+      lock.unlock();
     }
   }
 }

@@ -20,7 +20,7 @@ final class AlarmCommands {
   }
 
   private static AlarmResponse alarms(Session session) throws InterruptedException {
-    return session.ask(Rpcs.alarm(), AlarmRequest.newBuilder().setAction(AlarmAction.GET).build());
+    return session.callWithRetry(Rpcs.alarm(), AlarmRequest.newBuilder().setAction(AlarmAction.GET).build());
   }
 
   /** Disarms each alarm separately, because a request names one member and one type. */
@@ -30,12 +30,12 @@ final class AlarmCommands {
     }
     var disarmed = AlarmResponse.newBuilder();
     for (var alarm : alarms(session).getAlarmsList()) {
-      disarmed.addAllAlarms(session.change(Rpcs.alarm(), disarming(alarm)).getAlarmsList());
+      disarmed.addAllAlarms(session.callOnce(Rpcs.alarm(), disarmRequest(alarm)).getAlarmsList());
     }
     session.report(new AlarmsReport(disarmed.build()));
   }
 
-  private static AlarmRequest disarming(AlarmMember alarm) {
+  private static AlarmRequest disarmRequest(AlarmMember alarm) {
     return AlarmRequest.newBuilder()
         .setAction(AlarmAction.DEACTIVATE)
         .setMemberID(alarm.getMemberID())

@@ -3,12 +3,12 @@ package dev.keelson.etcdctl.v3.cluster;
 import dev.keelson.api.proto.etcd.AlarmResponse;
 import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.Report;
-import dev.keelson.etcdctl.v3.report.Text;
+import dev.keelson.etcdctl.v3.report.SimpleOutput;
 
 /** Prints alarms. */
 record AlarmsReport(AlarmResponse message) implements Report {
   @Override
-  public void simple(Text text) {
+  public void simple(SimpleOutput text) {
     for (var alarm : message.getAlarmsList()) {
       text.line("memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:" + alarm.getAlarm() + " ");
     }
@@ -20,7 +20,7 @@ record AlarmsReport(AlarmResponse message) implements Report {
     for (var alarm : message.getAlarmsList()) {
       fields.raw("MemberID", Long.toUnsignedString(alarm.getMemberID()))
           .raw("AlarmType", alarm.getAlarm().toString())
-          .gap();
+          .blankLine();
     }
   }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Defines the commands that inspect and maintain a cluster. */
 public final class ClusterCommands {
-  private static final Flag CLUSTER = Flag.truth("cluster", "run on all members instead of only --endpoints");
+  private static final Flag CLUSTER = Flag.bool("cluster", "run on all members instead of only --endpoints");
 
   private ClusterCommands() {}
 

@@ -21,12 +21,12 @@ final class DefragCommand {
     }
     var failed = false;
     for (var endpoint : Endpoints.of(session)) {
-      try (var client = session.client().only(endpoint)) {
-        client.once(Rpcs.defragment(), DefragmentRequest.getDefaultInstance(), session.deadline());
+      try (var client = session.client().forEndpoint(endpoint)) {
+        client.callOnce(Rpcs.defragment(), DefragmentRequest.getDefaultInstance(), session.deadline());
         session.terminal().out().println("Finished defragmenting etcd member[" + endpoint + "]");
       } catch (RpcException refused) {
         failed = true;
-        session.terminal().complain(
+        session.terminal().printError(
             "Failed to defragment etcd member[" + endpoint + "] (" + ErrorText.of(refused.status()) + ")");
       }
     }

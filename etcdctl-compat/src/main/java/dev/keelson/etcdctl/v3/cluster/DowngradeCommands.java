@@ -7,7 +7,7 @@ import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.Report;
-import dev.keelson.etcdctl.v3.report.Text;
+import dev.keelson.etcdctl.v3.report.SimpleOutput;
 import dev.keelson.etcdctl.v3.session.Session;
 
 /** The {@code downgrade} commands. */
@@ -40,12 +40,12 @@ final class DowngradeCommands {
   private static void run(Session session, String verb, DowngradeAction action, String target)
       throws InterruptedException {
     var request = DowngradeRequest.newBuilder().setAction(action).setVersion(target).build();
-    session.report(new DowngradeReport(verb, session.change(Rpcs.downgrade(), request)));
+    session.report(new DowngradeReport(verb, session.callOnce(Rpcs.downgrade(), request)));
   }
 
   private record DowngradeReport(String verb, DowngradeResponse message) implements Report {
     @Override
-    public void simple(Text text) {
+    public void simple(SimpleOutput text) {
       text.line("Downgrade " + verb + " success, cluster version " + message.getVersion());
     }
 

@@ -12,12 +12,12 @@ final class Endpoints {
 
   static List<String> of(Session session) throws InterruptedException {
     var client = session.client();
-    if (!session.arguments().truth("cluster")) {
+    if (!session.arguments().bool("cluster")) {
       return client.endpoints();
     }
     var request = MemberListRequest.newBuilder().setLinearizable(true).build();
     var endpoints = new ArrayList<String>();
-    session.ask(Rpcs.memberList(), request).getMembersList()
+    session.callWithRetry(Rpcs.memberList(), request).getMembersList()
         .forEach(member -> endpoints.addAll(member.getClientURLsList()));
     return endpoints;
   }

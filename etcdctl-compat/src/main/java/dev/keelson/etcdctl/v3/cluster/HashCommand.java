@@ -16,18 +16,18 @@ final class HashCommand {
   static void run(Session session) throws InterruptedException {
     var request = HashKVRequest.newBuilder().setRevision(session.arguments().number("rev")).build();
     var found = new ArrayList<HashReport.Entry>();
-    @Nullable String complaint = null;
+    @Nullable String lastError = null;
     for (var endpoint : Endpoints.of(session)) {
-      try (var client = session.client().only(endpoint)) {
-        found.add(new HashReport.Entry(endpoint, client.ask(Rpcs.hashKV(), request, session.deadline())));
+      try (var client = session.client().forEndpoint(endpoint)) {
+        found.add(new HashReport.Entry(endpoint, client.callWithRetry(Rpcs.hashKV(), request, session.deadline())));
       } catch (RpcException refused) {
-        complaint = ErrorText.of(refused.status());
-        session.terminal().complain("Failed to get the hash of endpoint " + endpoint + " (" + complaint + ")");
+        lastError = ErrorText.of(refused.status());
+        session.terminal().printError("Failed to get the hash of endpoint " + endpoint + " (" + lastError + ")");
       }
     }
     session.report(new HashReport(found));
-    if (complaint != null) {
-      throw Failure.error(complaint);
+    if (lastError != null) {
+      throw Failure.error(lastError);
     }
   }
 }

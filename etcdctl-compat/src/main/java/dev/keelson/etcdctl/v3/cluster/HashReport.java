@@ -7,8 +7,8 @@ import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.MessageJson;
 import dev.keelson.etcdctl.v3.report.Report;
 import dev.keelson.etcdctl.v3.report.Reporter;
+import dev.keelson.etcdctl.v3.report.SimpleOutput;
 import dev.keelson.etcdctl.v3.report.Table;
-import dev.keelson.etcdctl.v3.report.Text;
 import java.util.List;
 
 /** Prints the hash of each member's history, which is equal on members at the same revision. */
@@ -25,7 +25,7 @@ record HashReport(List<Entry> entries) implements Report {
   }
 
   @Override
-  public void simple(Text text) {
+  public void simple(SimpleOutput text) {
     entries.forEach(entry -> text.line(String.join(", ", entry.row())));
   }
 
@@ -40,7 +40,7 @@ record HashReport(List<Entry> entries) implements Report {
       fields.header(entry.answer().getHeader())
           .quoted("Endpoint", entry.endpoint())
           .raw("Hash", Integer.toUnsignedString(entry.answer().getHash()))
-          .gap();
+          .blankLine();
     }
   }
 

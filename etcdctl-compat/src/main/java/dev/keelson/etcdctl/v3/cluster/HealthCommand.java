@@ -45,14 +45,14 @@ final class HealthCommand {
     var beginNanos = time.monotonicNanos();
     long tookNanos;
     String error;
-    try (var client = session.client().at(List.of(endpoint))) {
+    try (var client = session.client().withEndpoints(List.of(endpoint))) {
       var deadline = session.deadline();
       error = readError(client, deadline);
       tookNanos = time.monotonicNanos() - beginNanos;
       if (error.isEmpty()) {
         error = alarms(client, deadline);
       }
-    } catch (InterruptedException ended) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       tookNanos = time.monotonicNanos() - beginNanos;
       error = "interrupted";
@@ -63,7 +63,7 @@ final class HealthCommand {
   /** Returns the read's error, or an empty string. A denied read counts as healthy, because it needed a quorum. */
   private static String readError(Client client, Deadline deadline) throws InterruptedException {
     try {
-      client.ask(Rpcs.range(), PROBE, deadline);
+      client.callWithRetry(Rpcs.range(), PROBE, deadline);
       return "";
     } catch (RpcException refused) {
       return isDenied(refused) ? "" : ErrorText.of(refused.status());
@@ -74,7 +74,8 @@ final class HealthCommand {
   private static String alarms(Client client, Deadline deadline) throws InterruptedException {
     try {
       var text = new StringBuilder();
-      for (var member : client.ask(Rpcs.alarm(), AlarmRequest.getDefaultInstance(), deadline).getAlarmsList()) {
+      for (var member : client.callWithRetry(Rpcs.alarm(), AlarmRequest.getDefaultInstance(), deadline)
+          .getAlarmsList()) {
         text.append(switch (member.getAlarm()) {
           case NOSPACE -> "NOSPACE ";
           case CORRUPT -> "CORRUPT ";

@@ -6,8 +6,8 @@ import dev.keelson.etcdctl.terminal.Terminal;
 import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.Report;
 import dev.keelson.etcdctl.v3.report.Reporter;
+import dev.keelson.etcdctl.v3.report.SimpleOutput;
 import dev.keelson.etcdctl.v3.report.Table;
-import dev.keelson.etcdctl.v3.report.Text;
 import java.util.List;
 
 /** Prints which endpoints are healthy. The simple format writes to the standard error in any case, as etcdctl does. */
@@ -24,9 +24,9 @@ record HealthReport(List<Entry> entries, Terminal terminal) implements Report {
   }
 
   @Override
-  public void simple(Text text) {
+  public void simple(SimpleOutput text) {
     for (var entry : entries) {
-      terminal.complain(entry.healthy()
+      terminal.printError(entry.healthy()
           ? entry.endpoint() + " is healthy: successfully committed proposal: took = " + entry.took()
           : entry.endpoint() + " is unhealthy: failed to commit proposal: " + entry.error());
     }
@@ -41,10 +41,10 @@ record HealthReport(List<Entry> entries, Terminal terminal) implements Report {
   public void fields(Fields fields) {
     for (var entry : entries) {
       fields.quoted("Endpoint", entry.endpoint())
-          .truth("Health", entry.healthy())
+          .bool("Health", entry.healthy())
           .raw("Took", entry.took())
           .raw("Error", entry.error())
-          .gap();
+          .blankLine();
     }
   }
 

@@ -32,7 +32,7 @@ final class MemberCommands {
           List.of("etcdctl member list -w table"), MemberCommands::list);
       case "member add" -> new Command<>(
           path, "<memberName> [options]", "Register a new member before starting it",
-          List.of(Flag.truth("learner", "add the member as a learner (non-voting member)"), PEERS),
+          List.of(Flag.bool("learner", "add the member as a learner (non-voting member)"), PEERS),
           List.of("etcdctl member add m4 --peer-urls=http://10.0.0.4:2380"), MemberCommands::add);
       case "member remove" -> new Command<>(
           path, "<memberID>", "Remove a member permanently", List.of(),
@@ -50,7 +50,7 @@ final class MemberCommands {
 
   private static void list(Session session) throws InterruptedException {
     var linearizable = session.arguments().text("consistency").equals("l");
-    session.report(new MembersReport(session.ask(
+    session.report(new MembersReport(session.callWithRetry(
         Rpcs.memberList(), MemberListRequest.newBuilder().setLinearizable(linearizable).build())));
   }
 
@@ -60,43 +60,43 @@ final class MemberCommands {
       throw Failure.badArguments("member name not provided");
     }
     if (words.size() > 1) {
-      var meant = words.get(1).startsWith("http") ? ", did you mean --peer-urls=" + words.get(1) : "";
-      throw Failure.badArguments("too many arguments" + meant);
+      var hint = words.get(1).startsWith("http") ? ", did you mean --peer-urls=" + words.get(1) : "";
+      throw Failure.badArguments("too many arguments" + hint);
     }
-    var answer = session.change(Rpcs.memberAdd(), MemberAddRequest.newBuilder()
+    var response = session.callOnce(Rpcs.memberAdd(), MemberAddRequest.newBuilder()
         .addAllPeerURLs(validatedPeers(session))
-        .setIsLearner(session.arguments().truth("learner"))
+        .setIsLearner(session.arguments().bool("learner"))
         .build());
-    session.report(new MemberChangeReport("added", answer.getMember().getID(), answer.getHeader(), answer));
+    session.report(new MemberChangeReport("added", response.getMember().getID(), response.getHeader(), response));
     if (session.reporter().isSimple()) {
-      NewMember.print(session, words.getFirst(), answer);
+      NewMemberSettings.print(session, words.getFirst(), response);
     }
   }
 
   private static void remove(Session session) throws InterruptedException {
     var id = member(session);
-    var answer = session.change(Rpcs.memberRemove(), MemberRemoveRequest.newBuilder().setID(id).build());
-    session.report(new MemberChangeReport("removed", id, answer.getHeader(), answer));
+    var response = session.callOnce(Rpcs.memberRemove(), MemberRemoveRequest.newBuilder().setID(id).build());
+    session.report(new MemberChangeReport("removed", id, response.getHeader(), response));
   }
 
   private static void update(Session session) throws InterruptedException {
     var id = member(session);
     var request = MemberUpdateRequest.newBuilder().setID(id).addAllPeerURLs(peers(session)).build();
-    var answer = session.change(Rpcs.memberUpdate(), request);
-    session.report(new MemberChangeReport("updated", id, answer.getHeader(), answer));
+    var response = session.callOnce(Rpcs.memberUpdate(), request);
+    session.report(new MemberChangeReport("updated", id, response.getHeader(), response));
   }
 
   private static void promote(Session session) throws InterruptedException {
     var id = member(session);
-    var answer = session.change(Rpcs.memberPromote(), MemberPromoteRequest.newBuilder().setID(id).build());
-    session.report(new MemberChangeReport("promoted", id, answer.getHeader(), answer));
+    var response = session.callOnce(Rpcs.memberPromote(), MemberPromoteRequest.newBuilder().setID(id).build());
+    session.report(new MemberChangeReport("promoted", id, response.getHeader(), response));
   }
 
   private static long member(Session session) {
     if (session.words().size() != 1) {
       throw Failure.badArguments("member ID is not provided");
     }
-    return Words.member(session.words().getFirst());
+    return Words.parseMemberId(session.words().getFirst());
   }
 
   private static List<String> peers(Session session) {
@@ -112,10 +112,10 @@ final class MemberCommands {
     var peers = peers(session);
     try {
       for (var peer : peers) {
-        PeerUrl.checked(peer);
+        PeerUrl.validate(peer);
       }
-    } catch (GoSyntaxException wrong) {
-      throw Failure.error(wrong.text());
+    } catch (GoSyntaxException invalid) {
+      throw Failure.error(invalid.text());
     }
     return peers;
   }

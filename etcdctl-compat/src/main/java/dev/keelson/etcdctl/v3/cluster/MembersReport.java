@@ -4,14 +4,14 @@ import dev.keelson.api.proto.etcd.Member;
 import dev.keelson.api.proto.etcd.MemberListResponse;
 import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.Report;
+import dev.keelson.etcdctl.v3.report.SimpleOutput;
 import dev.keelson.etcdctl.v3.report.Table;
-import dev.keelson.etcdctl.v3.report.Text;
 import java.util.List;
 
 /** Prints all members. */
 record MembersReport(MemberListResponse message) implements Report {
   @Override
-  public void simple(Text text) {
+  public void simple(SimpleOutput text) {
     message.getMembersList().forEach(member -> text.line(String.join(", ", row(member))));
   }
 
@@ -40,7 +40,7 @@ record MembersReport(MemberListResponse message) implements Report {
       fields.raw("ID", Long.toUnsignedString(member.getID())).quoted("Name", member.getName());
       member.getPeerURLsList().forEach(url -> fields.quoted("PeerURL", url));
       member.getClientURLsList().forEach(url -> fields.quoted("ClientURL", url));
-      fields.truth("IsLearner", member.getIsLearner()).gap();
+      fields.bool("IsLearner", member.getIsLearner()).blankLine();
     }
   }
 }

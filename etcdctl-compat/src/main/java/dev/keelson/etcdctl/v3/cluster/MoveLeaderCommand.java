@@ -31,15 +31,16 @@ final class MoveLeaderCommand {
     var endpoints = session.client().endpoints();
     for (var endpoint : endpoints) {
       long member;
-      try (var client = session.client().only(endpoint)) {
-        var status = client.ask(Rpcs.status(), StatusRequest.getDefaultInstance(), session.deadline());
+      try (var client = session.client().forEndpoint(endpoint)) {
+        var status = client.callWithRetry(Rpcs.status(), StatusRequest.getDefaultInstance(), session.deadline());
         if (status.getLeader() != status.getHeader().getMemberId()) {
           continue;
         }
         member = status.getHeader().getMemberId();
       }
-      try (var leader = session.client().at(List.of(endpoint))) {
-        leader.once(Rpcs.moveLeader(), MoveLeaderRequest.newBuilder().setTargetID(target).build(), session.deadline());
+      try (var leader = session.client().withEndpoints(List.of(endpoint))) {
+        leader.callOnce(Rpcs.moveLeader(), MoveLeaderRequest.newBuilder().setTargetID(target).build(),
+            session.deadline());
       }
       session.terminal().out().println(
           "Leadership transferred from " + Long.toHexString(member) + " to " + Long.toHexString(target));
@@ -51,8 +52,8 @@ final class MoveLeaderCommand {
   private static long target(String text) {
     try {
       return GoNumber.parseUnsigned(text, 16);
-    } catch (GoSyntaxException wrong) {
-      throw Failure.badArguments(wrong.text());
+    } catch (GoSyntaxException invalid) {
+      throw Failure.badArguments(invalid.text());
     }
   }
 }

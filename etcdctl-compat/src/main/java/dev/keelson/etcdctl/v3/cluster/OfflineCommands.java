@@ -22,12 +22,12 @@ final class OfflineCommands {
       Flag.text("initial-cluster", "default=http://localhost:2380", "all members, as comma-separated NAME=PEER-URL"),
       Flag.text("initial-cluster-token", "etcd-cluster", "token unique to the new cluster, the same on all members"),
       Flag.text("initial-advertise-peer-urls", "http://localhost:2380", "peer URLs of the restored member"),
-      Flag.truth("skip-hash-check", "skip the checksum; required for a file copied from a data directory"));
+      Flag.bool("skip-hash-check", "skip the checksum; required for a file copied from a data directory"));
 
   private static final List<Flag> MIGRATE = List.of(
       Flag.text("data-dir", "", "data directory of a stopped member"),
       Flag.text("wal-dir", "", "the member's --wal-dir, if it has one"),
-      Flag.truth("no-ttl", "skip keys that have a TTL"),
+      Flag.bool("no-ttl", "skip keys that have a TTL"),
       Flag.text("transformer", "", "program that converts v2 nodes to v3 keys (default: built-in conversion)"));
 
   private OfflineCommands() {}

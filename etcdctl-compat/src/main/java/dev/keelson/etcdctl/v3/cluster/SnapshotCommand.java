@@ -40,9 +40,9 @@ final class SnapshotCommand {
       fetch(session, part);
       AtomicFile.commit(part, file);
     } catch (RpcException refused) {
-      throw interrupted(part, ErrorText.of(refused.status()));
+      throw discardAndFail(part, ErrorText.of(refused.status()));
     } catch (IOException unwritable) {
-      throw interrupted(part, "could not write " + part + ": " + unwritable.getMessage());
+      throw discardAndFail(part, "could not write " + part + ": " + unwritable.getMessage());
     }
     session.terminal().out().println("Snapshot saved at " + name);
   }
@@ -54,16 +54,16 @@ final class SnapshotCommand {
     try (var file = new FileOutputStream(part.toFile());
         var call = session.client().open(Rpcs.snapshot(), false, session.deadline())) {
       call.send(SnapshotRequest.getDefaultInstance(), true, timeout);
-      for (var piece = call.receive(timeout); piece != null; piece = call.receive(timeout)) {
-        piece.getBlob().writeTo(file);
+      for (var chunk = call.receive(timeout); chunk != null; chunk = call.receive(timeout)) {
+        chunk.getBlob().writeTo(file);
       }
     }
   }
 
-  private static Failure interrupted(Path part, String text) {
+  private static Failure discardAndFail(Path part, String text) {
     try {
       Files.deleteIfExists(part);
-    } catch (IOException left) {
+    } catch (IOException undeletable) {
       return new Failure(ExitCode.INTERRUPTED, text + " (and " + part + " could not be removed)");
     }
     return new Failure(ExitCode.INTERRUPTED, text);

@@ -17,12 +17,12 @@ final class StatusCommand {
     var found = new ArrayList<StatusReport.Entry>();
     var missing = false;
     for (var endpoint : Endpoints.of(session)) {
-      try (var client = session.client().only(endpoint)) {
-        var answer = client.ask(Rpcs.status(), StatusRequest.getDefaultInstance(), session.deadline());
-        found.add(new StatusReport.Entry(endpoint, answer));
+      try (var client = session.client().forEndpoint(endpoint)) {
+        var response = client.callWithRetry(Rpcs.status(), StatusRequest.getDefaultInstance(), session.deadline());
+        found.add(new StatusReport.Entry(endpoint, response));
       } catch (RpcException refused) {
         missing = true;
-        session.terminal().complain(
+        session.terminal().printError(
             "Failed to get the status of endpoint " + endpoint + " (" + ErrorText.of(refused.status()) + ")");
       }
     }

@@ -8,8 +8,8 @@ import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.MessageJson;
 import dev.keelson.etcdctl.v3.report.Report;
 import dev.keelson.etcdctl.v3.report.Reporter;
+import dev.keelson.etcdctl.v3.report.SimpleOutput;
 import dev.keelson.etcdctl.v3.report.Table;
-import dev.keelson.etcdctl.v3.report.Text;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,7 +37,7 @@ record StatusReport(List<Entry> entries) implements Report {
   }
 
   @Override
-  public void simple(Text text) {
+  public void simple(SimpleOutput text) {
     entries.forEach(entry -> text.line(String.join(", ", row(entry))));
   }
 
@@ -73,7 +73,7 @@ record StatusReport(List<Entry> entries) implements Report {
           .quoted("Version", status.getVersion())
           .number("DBSize", status.getDbSize())
           .raw("Leader", Long.toUnsignedString(status.getLeader()))
-          .truth("IsLearner", status.getIsLearner())
+          .bool("IsLearner", status.getIsLearner())
           .raw("RaftIndex", Long.toUnsignedString(status.getRaftIndex()))
           .raw("RaftTerm", Long.toUnsignedString(status.getRaftTerm()))
           .raw("RaftAppliedIndex", Long.toUnsignedString(status.getRaftAppliedIndex()))
@@ -81,9 +81,9 @@ record StatusReport(List<Entry> entries) implements Report {
           .quoted("Endpoint", entry.endpoint());
       if (status.getDowngradeInfo().getEnabled()) {
         fields.quoted("DowngradeTargetVersion", status.getDowngradeInfo().getTargetVersion())
-            .truth("DowngradeEnabled", true);
+            .bool("DowngradeEnabled", true);
       }
-      fields.gap();
+      fields.blankLine();
     }
   }
 

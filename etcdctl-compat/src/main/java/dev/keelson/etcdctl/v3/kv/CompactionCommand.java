@@ -17,7 +17,7 @@ final class CompactionCommand {
   static Command<Session> command() {
     return new Command<>(
         "compaction", "[options] <revision>", "Discard the history before a revision",
-        List.of(Flag.truth("physical", "wait until the compacted revisions are removed from disk")),
+        List.of(Flag.bool("physical", "wait until the compacted revisions are removed from disk")),
         List.of("etcdctl compaction 1234"), CompactionCommand::run);
   }
 
@@ -26,9 +26,9 @@ final class CompactionCommand {
       throw Failure.badArguments("compaction command needs 1 argument");
     }
     var revision = revision(session.words().getFirst());
-    session.change(Rpcs.compact(), CompactionRequest.newBuilder()
+    session.callOnce(Rpcs.compact(), CompactionRequest.newBuilder()
         .setRevision(revision)
-        .setPhysical(session.arguments().truth("physical"))
+        .setPhysical(session.arguments().bool("physical"))
         .build());
     session.terminal().out().println("compacted revision " + revision);
   }
@@ -36,8 +36,8 @@ final class CompactionCommand {
   private static long revision(String text) {
     try {
       return GoNumber.parseInt(text, 10);
-    } catch (GoSyntaxException wrong) {
-      throw Failure.error(wrong.text());
+    } catch (GoSyntaxException invalid) {
+      throw Failure.error(invalid.text());
     }
   }
 }

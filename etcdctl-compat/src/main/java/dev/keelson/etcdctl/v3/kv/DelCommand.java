@@ -12,10 +12,10 @@ import java.util.List;
 /** {@code del}: deletes a key or a range of keys. */
 final class DelCommand {
   static final List<Flag> FLAGS = List.of(
-      Flag.truth("from-key", "delete <key> and all keys that sort after it"),
-      Flag.truth("prefix", "delete all keys that start with <key>"),
-      Flag.truth("prev-kv", "print the deleted keys and their values"),
-      Flag.truth("range", "no effect: <key> and range_end always select a range"));
+      Flag.bool("from-key", "delete <key> and all keys that sort after it"),
+      Flag.bool("prefix", "delete all keys that start with <key>"),
+      Flag.bool("prev-kv", "print the deleted keys and their values"),
+      Flag.bool("range", "no effect: <key> and range_end always select a range"));
 
   private DelCommand() {}
 
@@ -26,13 +26,13 @@ final class DelCommand {
   }
 
   private static void run(Session session) throws InterruptedException {
-    session.report(new DelReport(session.change(Rpcs.deleteRange(), request(session.arguments()))));
+    session.report(new DelReport(session.callOnce(Rpcs.deleteRange(), request(session.arguments()))));
   }
 
   static DeleteRangeRequest request(Arguments arguments) {
     var words = arguments.words();
-    var prefix = arguments.truth("prefix");
-    var from = arguments.truth("from-key");
+    var prefix = arguments.bool("prefix");
+    var from = arguments.bool("from-key");
     if (words.isEmpty() || words.size() > 2) {
       throw Failure.badArguments("del command needs one argument as key and an optional argument as range_end");
     }
@@ -47,7 +47,7 @@ final class DelCommand {
     return DeleteRangeRequest.newBuilder()
         .setKey(range.key())
         .setRangeEnd(range.end())
-        .setPrevKv(arguments.truth("prev-kv"))
+        .setPrevKv(arguments.bool("prev-kv"))
         .build();
   }
 
@@ -58,6 +58,6 @@ final class DelCommand {
     if (from) {
       return KeyRange.from(words.getFirst());
     }
-    return words.size() > 1 ? KeyRange.between(words.getFirst(), words.get(1)) : KeyRange.one(words.getFirst());
+    return words.size() > 1 ? KeyRange.between(words.getFirst(), words.get(1)) : KeyRange.single(words.getFirst());
   }
 }

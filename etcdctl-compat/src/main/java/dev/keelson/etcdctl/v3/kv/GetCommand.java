@@ -22,17 +22,17 @@ import java.util.Locale;
 final class GetCommand {
   static final List<Flag> FLAGS = List.of(
       Flag.text("consistency", "l", "read consistency: l (linearizable) or s (serializable, may be stale)"),
-      Flag.truth("count-only", "print only the number of keys (requires --write-out=fields)"),
-      Flag.truth("from-key", "read <key> and all keys that sort after it"),
-      Flag.truth("keys-only", "print keys without their values"),
+      Flag.bool("count-only", "print only the number of keys (requires --write-out=fields)"),
+      Flag.bool("from-key", "read <key> and all keys that sort after it"),
+      Flag.bool("keys-only", "print keys without their values"),
       Flag.number("limit", 0, "return at most this many keys (0: no limit)"),
       Flag.number("max-create-rev", 0, "only keys created at or before this revision (0: no limit)"),
       Flag.number("max-mod-rev", 0, "only keys last modified at or before this revision (0: no limit)"),
       Flag.number("min-create-rev", 0, "only keys created at or after this revision"),
       Flag.number("min-mod-rev", 0, "only keys last modified at or after this revision"),
       Flag.text("order", "", "sort direction: ASCEND (default) or DESCEND"),
-      Flag.truth("prefix", "read all keys that start with <key>"),
-      Flag.truth("print-value-only", "print values without their keys (requires --write-out=simple)"),
+      Flag.bool("prefix", "read all keys that start with <key>"),
+      Flag.bool("print-value-only", "print values without their keys (requires --write-out=simple)"),
       Flag.number("rev", 0, "read the keys as of this revision (0: the current revision)"),
       Flag.text("sort-by", "", "field to sort by: KEY (default), CREATE, MODIFY, VALUE or VERSION"));
 
@@ -40,7 +40,7 @@ final class GetCommand {
 
   static Command<Session> command() {
     var flags = new ArrayList<>(FLAGS); // a get within a transaction cannot be streamed
-    flags.add(Flag.truth("stream", "receive the keys in chunks, with RangeStream (no sorting or revision filters)"));
+    flags.add(Flag.bool("stream", "receive the keys in chunks, with RangeStream (no sorting or revision filters)"));
     return new Command<>(
         "get", "[options] <key> [range_end]", "Read a key, or the keys from <key> up to but excluding range_end", flags,
         List.of("etcdctl get /colour/sky", "etcdctl get --prefix /colour/ --rev=2 -w json"), GetCommand::run);
@@ -49,16 +49,16 @@ final class GetCommand {
   private static void run(Session session) throws InterruptedException {
     var arguments = session.arguments();
     var request = request(arguments);
-    var answer = arguments.truth("stream") ? streamed(session, request) : session.ask(Rpcs.range(), request);
+    var response = arguments.bool("stream") ? streamed(session, request) : session.callWithRetry(Rpcs.range(), request);
     var reporter = session.reporter();
-    if (arguments.truth("count-only") && !reporter.isFields()) {
+    if (arguments.bool("count-only") && !reporter.isFields()) {
       throw Failure.badArguments("--count-only is only for `--write-out=fields`");
     }
-    var valuesOnly = arguments.truth("print-value-only");
+    var valuesOnly = arguments.bool("print-value-only");
     if (valuesOnly && !reporter.isSimple()) {
       throw Failure.badArguments("print-value-only is only for `--write-out=simple`");
     }
-    session.report(new RangeReport(answer, valuesOnly));
+    session.report(new RangeReport(response, valuesOnly));
   }
 
   /** Merges the chunks, so that a stream that fails prints nothing. */
@@ -67,11 +67,11 @@ final class GetCommand {
     var deadline = session.deadline();
     try (var call = client.open(Rpcs.rangeStream(), false, deadline)) {
       call.send(request, true, deadline);
-      var whole = RangeResponse.newBuilder();
+      var merged = RangeResponse.newBuilder();
       for (var chunk = call.receive(deadline); chunk != null; chunk = call.receive(deadline)) {
-        whole.mergeFrom(chunk.getRangeResponse());
+        merged.mergeFrom(chunk.getRangeResponse());
       }
-      return whole.build();
+      return merged.build();
     } catch (RpcException refused) {
       throw Failure.error(ErrorText.of(refused.status()));
     }
@@ -82,7 +82,7 @@ final class GetCommand {
     var serializable = serializable(arguments.text("consistency"));
     var order = order(arguments.text("order"));
     var target = target(arguments.text("sort-by"));
-    if (arguments.truth("keys-only") && arguments.truth("count-only")) {
+    if (arguments.bool("keys-only") && arguments.bool("count-only")) {
       throw Failure.badArguments("`--keys-only` and `--count-only` cannot be set at the same time, choose one");
     }
     return RangeRequest.newBuilder()
@@ -94,8 +94,8 @@ final class GetCommand {
         // Keys are in this order anyway, and without an explicit order the server can stop at the limit.
         .setSortOrder(target == SortTarget.KEY && order == SortOrder.ASCEND ? SortOrder.NONE : order)
         .setSortTarget(target)
-        .setKeysOnly(arguments.truth("keys-only"))
-        .setCountOnly(arguments.truth("count-only"))
+        .setKeysOnly(arguments.bool("keys-only"))
+        .setCountOnly(arguments.bool("count-only"))
         .setMinCreateRevision(arguments.number("min-create-rev"))
         .setMaxCreateRevision(arguments.number("max-create-rev"))
         .setMinModRevision(arguments.number("min-mod-rev"))
@@ -105,8 +105,8 @@ final class GetCommand {
 
   private static KeyRange range(Arguments arguments) {
     var words = arguments.words();
-    var prefix = arguments.truth("prefix");
-    var from = arguments.truth("from-key");
+    var prefix = arguments.bool("prefix");
+    var from = arguments.bool("from-key");
     if (words.isEmpty()) {
       throw Failure.badArguments("get command needs one argument as key and an optional argument as range_end");
     }
@@ -122,7 +122,7 @@ final class GetCommand {
     if (prefix || from) {
       return prefix ? KeyRange.prefix(key) : KeyRange.from(key);
     }
-    return words.size() > 1 ? KeyRange.between(key, words.get(1)) : KeyRange.one(key);
+    return words.size() > 1 ? KeyRange.between(key, words.get(1)) : KeyRange.single(key);
   }
 
   private static boolean serializable(String consistency) {

@@ -8,7 +8,7 @@ public record KeyRange(ByteString key, ByteString end) {
   /** A NUL byte: the lowest key, or as {@code range_end} no upper bound. */
   private static final ByteString ZERO = ByteString.copyFrom(new byte[] {0});
 
-  public static KeyRange one(String key) {
+  public static KeyRange single(String key) {
     return new KeyRange(Words.bytes(key), ByteString.EMPTY);
   }
 

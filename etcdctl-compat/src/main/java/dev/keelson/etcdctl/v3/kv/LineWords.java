@@ -12,7 +12,7 @@ public final class LineWords {
 
   private LineWords() {}
 
-  public static List<String> of(String line) {
+  public static List<String> split(String line) {
     var words = new ArrayList<String>();
     var matcher = WORD.matcher(line);
     while (matcher.find()) {

@@ -17,13 +17,13 @@ import java.util.List;
 
 /** {@code put}: sets a key. */
 final class PutCommand {
-  private static final String NEEDS = "put command needs 1 argument and input from stdin or 2 arguments";
+  private static final String USAGE_ERROR = "put command needs 1 argument and input from stdin or 2 arguments";
 
   static final List<Flag> FLAGS = List.of(
-      Flag.truth("ignore-lease", "keep the key's current lease"),
-      Flag.truth("ignore-value", "keep the key's current value"),
+      Flag.bool("ignore-lease", "keep the key's current lease"),
+      Flag.bool("ignore-value", "keep the key's current value"),
       Flag.text("lease", "0", "attach the key to the lease with this hexadecimal ID (0: no lease)"),
-      Flag.truth("prev-kv", "also print the key with its previous value"));
+      Flag.bool("prev-kv", "also print the key with its previous value"));
 
   private PutCommand() {}
 
@@ -36,16 +36,16 @@ final class PutCommand {
 
   private static void run(Session session) throws InterruptedException {
     var request = request(session.arguments(), session.terminal().in());
-    session.report(new PutReport(session.change(Rpcs.put(), request)));
+    session.report(new PutReport(session.callOnce(Rpcs.put(), request)));
   }
 
   /** Builds the request from the command line, and reads a missing value from {@code in}. */
   static PutRequest request(Arguments arguments, InputStream in) {
     var words = arguments.words();
     if (words.isEmpty()) {
-      throw Failure.badArguments(NEEDS);
+      throw Failure.badArguments(USAGE_ERROR);
     }
-    var ignoresValue = arguments.truth("ignore-value");
+    var ignoresValue = arguments.bool("ignore-value");
     if (ignoresValue && words.size() > 1) {
       throw Failure.badArguments("put command needs only 1 argument when 'ignore-value' is set");
     }
@@ -53,9 +53,9 @@ final class PutCommand {
         .setKey(Words.bytes(words.getFirst()))
         .setValue(ignoresValue ? ByteString.EMPTY : value(words, in))
         .setLease(lease(arguments.text("lease")))
-        .setPrevKv(arguments.truth("prev-kv"))
+        .setPrevKv(arguments.bool("prev-kv"))
         .setIgnoreValue(ignoresValue)
-        .setIgnoreLease(arguments.truth("ignore-lease"))
+        .setIgnoreLease(arguments.bool("ignore-lease"))
         .build();
   }
 
@@ -69,16 +69,16 @@ final class PutCommand {
         return value;
       }
     } catch (IOException unreadable) {
-      throw Failure.badArguments(NEEDS);
+      throw Failure.badArguments(USAGE_ERROR);
     }
-    throw Failure.badArguments(NEEDS);
+    throw Failure.badArguments(USAGE_ERROR);
   }
 
   private static long lease(String text) {
     try {
       return GoNumber.parseInt(text, 16);
-    } catch (GoSyntaxException wrong) {
-      throw Failure.badArguments("bad lease ID (" + wrong.text() + "), expecting ID in Hex");
+    } catch (GoSyntaxException invalid) {
+      throw Failure.badArguments("bad lease ID (" + invalid.text() + "), expecting ID in Hex");
     }
   }
 }

@@ -3,12 +3,12 @@ package dev.keelson.etcdctl.v3.kv;
 import dev.keelson.api.proto.etcd.PutResponse;
 import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.Report;
-import dev.keelson.etcdctl.v3.report.Text;
+import dev.keelson.etcdctl.v3.report.SimpleOutput;
 
 /** Prints the result of a put. */
 record PutReport(PutResponse message) implements Report {
   @Override
-  public void simple(Text text) {
+  public void simple(SimpleOutput text) {
     text.line("OK");
     if (message.hasPrevKv()) {
       text.keyValue(message.getPrevKv());

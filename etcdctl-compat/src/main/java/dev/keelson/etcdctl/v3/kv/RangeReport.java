@@ -3,12 +3,12 @@ package dev.keelson.etcdctl.v3.kv;
 import dev.keelson.api.proto.etcd.RangeResponse;
 import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.Report;
-import dev.keelson.etcdctl.v3.report.Text;
+import dev.keelson.etcdctl.v3.report.SimpleOutput;
 
 /** Prints the result of a get. Omitted values leave empty lines, so scripts find a key on every other line. */
 public record RangeReport(RangeResponse message, boolean valuesOnly) implements Report {
   @Override
-  public void simple(Text text) {
+  public void simple(SimpleOutput text) {
     for (var pair : message.getKvsList()) {
       if (!valuesOnly) {
         text.key(pair);
@@ -21,6 +21,6 @@ public record RangeReport(RangeResponse message, boolean valuesOnly) implements 
   public void fields(Fields fields) {
     fields.header(message.getHeader());
     message.getKvsList().forEach(pair -> fields.keyValue("", pair));
-    fields.truth("More", message.getMore()).number("Count", message.getCount());
+    fields.bool("More", message.getMore()).number("Count", message.getCount());
   }
 }

@@ -18,7 +18,7 @@ final class TxnCommand {
   static Command<Session> command() {
     return new Command<>(
         "txn", "[options]", "Run a transaction from stdin: comparisons, then requests on success, then on failure",
-        List.of(Flag.truth("interactive", "prompt for each of the three blocks; an empty line ends one").letter('i')),
+        List.of(Flag.bool("interactive", "prompt for each of the three blocks; an empty line ends one").letter('i')),
         List.of("printf 'value(\"/lamp\") = \"on\"\\n\\nput /lamp off\\n\\nget /lamp\\n\\n' | etcdctl txn"),
         TxnCommand::run);
   }
@@ -30,22 +30,22 @@ final class TxnCommand {
     var lines = new Lines(session.terminal().in());
     var request = TxnRequest.newBuilder();
     prompt(session, "compares:");
-    block(lines, line -> request.addCompare(TxnCompare.parse(line)));
+    readBlock(lines, line -> request.addCompare(TxnCompare.parse(line)));
     prompt(session, "success requests (get, put, del):");
-    block(lines, line -> request.addSuccess(TxnOperation.parse(line, session.terminal())));
+    readBlock(lines, line -> request.addSuccess(TxnOperation.parse(line, session.terminal())));
     prompt(session, "failure requests (get, put, del):");
-    block(lines, line -> request.addFailure(TxnOperation.parse(line, session.terminal())));
-    session.report(new TxnReport(session.change(Rpcs.txn(), request.build())));
+    readBlock(lines, line -> request.addFailure(TxnOperation.parse(line, session.terminal())));
+    session.report(new TxnReport(session.callOnce(Rpcs.txn(), request.build())));
   }
 
   private static void prompt(Session session, String text) {
-    if (session.arguments().truth("interactive")) {
+    if (session.arguments().bool("interactive")) {
       session.terminal().out().println(text);
       session.terminal().out().flush();
     }
   }
 
-  private static void block(Lines lines, Consumer<String> use) {
+  private static void readBlock(Lines lines, Consumer<String> use) {
     while (true) {
       var line = lines.next().orElseThrow(() -> new Failure(ExitCode.INVALID_INPUT, "EOF")).strip();
       if (line.isEmpty()) {

@@ -15,7 +15,7 @@ final class TxnOperation {
   private TxnOperation() {}
 
   static RequestOp parse(String line, Terminal terminal) {
-    var words = LineWords.of(line);
+    var words = LineWords.split(line);
     if (words.size() < 2) {
       throw invalid("invalid txn compare request: " + line);
     }

@@ -4,12 +4,12 @@ import dev.keelson.api.proto.etcd.ResponseOp;
 import dev.keelson.api.proto.etcd.TxnResponse;
 import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.Report;
-import dev.keelson.etcdctl.v3.report.Text;
+import dev.keelson.etcdctl.v3.report.SimpleOutput;
 
 /** Prints the result of a transaction and of its operations. */
 record TxnReport(TxnResponse message) implements Report {
   @Override
-  public void simple(Text text) {
+  public void simple(SimpleOutput text) {
     text.line(message.getSucceeded() ? "SUCCESS" : "FAILURE");
     for (var response : message.getResponsesList()) {
       text.line("");
@@ -19,7 +19,7 @@ record TxnReport(TxnResponse message) implements Report {
 
   @Override
   public void fields(Fields fields) {
-    fields.header(message.getHeader()).truth("Succeeded", message.getSucceeded());
+    fields.header(message.getHeader()).bool("Succeeded", message.getSucceeded());
     message.getResponsesList().forEach(response -> report(response).fields(fields));
   }
 

@@ -5,12 +5,12 @@ import dev.keelson.api.proto.etcd.LeaseGrantResponse;
 import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.Report;
-import dev.keelson.etcdctl.v3.report.Text;
+import dev.keelson.etcdctl.v3.report.SimpleOutput;
 
 /** Prints the result of a grant. */
 record GrantReport(LeaseGrantResponse answer) implements Report {
   @Override
-  public void simple(Text text) {
+  public void simple(SimpleOutput text) {
     text.line("lease " + LeaseText.id(answer.getID()) + " granted with TTL(" + answer.getTTL() + "s)");
   }
 

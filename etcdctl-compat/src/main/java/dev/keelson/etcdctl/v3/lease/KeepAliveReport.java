@@ -5,12 +5,12 @@ import dev.keelson.api.proto.etcd.LeaseKeepAliveResponse;
 import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.Report;
-import dev.keelson.etcdctl.v3.report.Text;
+import dev.keelson.etcdctl.v3.report.SimpleOutput;
 
 /** Prints the result of a renewal. */
 record KeepAliveReport(LeaseKeepAliveResponse answer) implements Report {
   @Override
-  public void simple(Text text) {
+  public void simple(SimpleOutput text) {
     text.line("lease " + LeaseText.id(answer.getID()) + " keepalived with TTL(" + answer.getTTL() + ")");
   }
 

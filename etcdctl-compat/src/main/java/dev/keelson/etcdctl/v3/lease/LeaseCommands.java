@@ -32,60 +32,63 @@ public final class LeaseCommands {
           List.of("etcdctl lease revoke 694d77aa9e38260f"), LeaseCommands::revoke);
       case "lease timetolive" -> new Command<>(
           path, "<leaseID> [options]", "Show the granted and the remaining TTL of a lease",
-          List.of(Flag.truth("keys", "also list the lease's keys")),
+          List.of(Flag.bool("keys", "also list the lease's keys")),
           List.of("etcdctl lease timetolive 694d77aa9e38260f --keys"), LeaseCommands::timeToLive);
       case "lease list" -> new Command<>(
           path, "", "List the IDs of all leases", List.of(), List.of("etcdctl lease list"), LeaseCommands::list);
       case "lease keep-alive" -> new Command<>(
           path, "[options] <leaseID>", "Renew a lease until interrupted",
-          List.of(Flag.truth("once", "renew the lease once and exit")),
+          List.of(Flag.bool("once", "renew the lease once and exit")),
           List.of("etcdctl lease keep-alive 694d77aa9e38260f --once"), LeaseCommands::keepAlive);
       default -> null;
     };
   }
 
   private static void grant(Session session) throws InterruptedException {
-    var ttlSeconds = ttl(onlyWord(session, "lease grant command needs TTL argument"));
+    var ttlSeconds = ttl(singleArgument(session, "lease grant command needs TTL argument"));
     try {
       var request = LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build();
-      session.report(new GrantReport(session.client().once(Rpcs.leaseGrant(), request, session.deadline())));
+      session.report(new GrantReport(session.client().callOnce(Rpcs.leaseGrant(), request, session.deadline())));
     } catch (RpcException refused) {
       throw Failure.error("failed to grant lease (" + ErrorText.of(refused.status()) + ")");
     }
   }
 
   private static void revoke(Session session) throws InterruptedException {
-    var lease = lease(onlyWord(session, "lease revoke command needs 1 argument"));
+    var lease = lease(singleArgument(session, "lease revoke command needs 1 argument"));
     try {
       var request = LeaseRevokeRequest.newBuilder().setID(lease).build();
-      session.report(new RevokeReport(lease, session.client().once(Rpcs.leaseRevoke(), request, session.deadline())));
+      session.report(new RevokeReport(lease, session.client()
+          .callOnce(Rpcs.leaseRevoke(), request, session.deadline())));
     } catch (RpcException refused) {
       throw Failure.error("failed to revoke lease (" + ErrorText.of(refused.status()) + ")");
     }
   }
 
   private static void timeToLive(Session session) throws InterruptedException {
-    var lease = lease(onlyWord(session, "lease timetolive command needs lease ID as argument"));
-    var keys = session.arguments().truth("keys");
+    var lease = lease(singleArgument(session, "lease timetolive command needs lease ID as argument"));
+    var keys = session.arguments().bool("keys");
     session.report(new TimeToLiveReport(
-        session.ask(Rpcs.leaseTimeToLive(), LeaseTimeToLiveRequest.newBuilder().setID(lease).setKeys(keys).build()),
+        session.callWithRetry(Rpcs.leaseTimeToLive(), LeaseTimeToLiveRequest.newBuilder().setID(lease).setKeys(keys)
+            .build()),
         keys));
   }
 
   private static void list(Session session) throws InterruptedException {
-    session.report(new LeasesReport(session.ask(Rpcs.leaseLeases(), LeaseLeasesRequest.getDefaultInstance())));
+    session.report(new LeasesReport(session.callWithRetry(Rpcs.leaseLeases(),
+        LeaseLeasesRequest.getDefaultInstance())));
   }
 
   private static void keepAlive(Session session) throws InterruptedException {
-    var lease = lease(onlyWord(session, "lease keep-alive command needs lease ID as argument"));
+    var lease = lease(singleArgument(session, "lease keep-alive command needs lease ID as argument"));
     var time = session.terminal().time();
-    var keeper = new LeaseKeeper(session.client(), lease, Deadline.never(time), time);
-    if (session.arguments().truth("once")) {
-      keepOnce(session, keeper);
+    var keeper = new LeaseRenewer(session.client(), lease, Deadline.never(time), time);
+    if (session.arguments().bool("once")) {
+      renewOnce(session, keeper);
       return;
     }
     try {
-      keeper.keep(answer -> session.report(new KeepAliveReport(answer)));
+      keeper.keepAlive(response -> session.report(new KeepAliveReport(response)));
     } catch (RpcException ended) {
       throw Failure.error(ErrorText.of(ended.status()));
     }
@@ -94,21 +97,21 @@ public final class LeaseCommands {
     }
   }
 
-  private static void keepOnce(Session session, LeaseKeeper keeper) throws InterruptedException {
+  private static void renewOnce(Session session, LeaseRenewer keeper) throws InterruptedException {
     try {
-      var answer = keeper.once(session.deadline());
-      if (answer.getTTL() <= 0) {
+      var response = keeper.renewOnce(session.deadline());
+      if (response.getTTL() <= 0) {
         throw new Failure(ExitCode.BAD_CONNECTION, "etcdserver: requested lease not found");
       }
-      session.report(new KeepAliveReport(answer));
+      session.report(new KeepAliveReport(response));
     } catch (RpcException refused) {
       throw new Failure(ExitCode.BAD_CONNECTION, ErrorText.of(refused.status()));
     }
   }
 
-  private static String onlyWord(Session session, String complaint) {
+  private static String singleArgument(Session session, String message) {
     if (session.words().size() != 1) {
-      throw Failure.badArguments(complaint);
+      throw Failure.badArguments(message);
     }
     return session.words().getFirst();
   }
@@ -116,16 +119,16 @@ public final class LeaseCommands {
   private static long ttl(String text) {
     try {
       return GoNumber.parseInt(text, 10);
-    } catch (GoSyntaxException wrong) {
-      throw Failure.badArguments("bad TTL (" + wrong.text() + ")");
+    } catch (GoSyntaxException invalid) {
+      throw Failure.badArguments("bad TTL (" + invalid.text() + ")");
     }
   }
 
   private static long lease(String text) {
     try {
       return GoNumber.parseInt(text, 16);
-    } catch (GoSyntaxException wrong) {
-      throw Failure.badArguments("bad lease ID arg (" + wrong.text() + "), expecting ID in Hex");
+    } catch (GoSyntaxException invalid) {
+      throw Failure.badArguments("bad lease ID arg (" + invalid.text() + "), expecting ID in Hex");
     }
   }
 }

@@ -5,12 +5,12 @@ import dev.keelson.api.proto.etcd.LeaseLeasesResponse;
 import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.Report;
-import dev.keelson.etcdctl.v3.report.Text;
+import dev.keelson.etcdctl.v3.report.SimpleOutput;
 
 /** Prints all leases. */
 record LeasesReport(LeaseLeasesResponse answer) implements Report {
   @Override
-  public void simple(Text text) {
+  public void simple(SimpleOutput text) {
     text.line("found " + answer.getLeasesCount() + " leases");
     answer.getLeasesList().forEach(lease -> text.line(LeaseText.id(lease.getID())));
   }

@@ -6,14 +6,14 @@ import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.MessageJson;
 import dev.keelson.etcdctl.v3.report.Report;
-import dev.keelson.etcdctl.v3.report.Text;
+import dev.keelson.etcdctl.v3.report.SimpleOutput;
 import dev.keelson.etcdctl.v3.session.Words;
 import java.util.stream.Collectors;
 
 /** Prints the remaining time of a lease, and its keys if requested. */
 record TimeToLiveReport(LeaseTimeToLiveResponse answer, boolean withKeys) implements Report {
   @Override
-  public void simple(Text text) {
+  public void simple(SimpleOutput text) {
     var id = LeaseText.id(answer.getID());
     if (answer.getGrantedTTL() == 0 && answer.getTTL() == -1) {
       text.line("lease " + id + " already expired");

@@ -17,7 +17,7 @@ import dev.keelson.etcdctl.v3.client.Client;
 import dev.keelson.etcdctl.v3.client.ErrorText;
 import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.kv.KeyRange;
-import dev.keelson.etcdctl.v3.watch.Watching;
+import dev.keelson.etcdctl.v3.watch.ResumingWatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,7 +33,7 @@ final class Mirror {
   private final int operationsMax;
   private final Time time;
   private final AtomicLong copied;
-  private final Deadline never;
+  private final Deadline noDeadline;
 
   Mirror(Client source, Client destination, Prefixes prefixes, int operationsMax, Time time, AtomicLong copied) {
     this.source = source;
@@ -42,7 +42,7 @@ final class Mirror {
     this.operationsMax = operationsMax;
     this.time = time;
     this.copied = copied;
-    never = Deadline.never(time);
+    noDeadline = Deadline.never(time);
   }
 
   /** Runs until a request fails. */
@@ -51,7 +51,7 @@ final class Mirror {
     var range = KeyRange.prefix(prefixes.source());
     var wanted = WatchCreateRequest.newBuilder()
         .setKey(range.key()).setRangeEnd(range.end()).setStartRevision(next).build();
-    new Watching(source, wanted, time).follow(this::follow);
+    new ResumingWatch(source, wanted, time).follow(this::applyEvents);
   }
 
   /** Copies all keys, and returns the revision at which they were read. */
@@ -59,12 +59,12 @@ final class Mirror {
     var range = KeyRange.prefix(prefixes.source());
     var request = RangeRequest.newBuilder().setKey(range.key()).setRangeEnd(range.end()).setLimit(PAGE_KEYS);
     while (true) {
-      var page = source.ask(Rpcs.range(), request.build(), never);
+      var page = source.callWithRetry(Rpcs.range(), request.build(), noDeadline);
       if (request.getRevision() == 0) {
         request.setRevision(page.getHeader().getRevision());
       }
       for (var pair : page.getKvsList()) {
-        destination.once(Rpcs.put(), put(pair.getKey(), pair.getValue()), never);
+        destination.callOnce(Rpcs.put(), put(pair.getKey(), pair.getValue()), noDeadline);
         copied.incrementAndGet();
       }
       if (!page.getMore()) {
@@ -75,49 +75,49 @@ final class Mirror {
   }
 
   private PutRequest put(ByteString key, ByteString value) {
-    return PutRequest.newBuilder().setKey(prefixes.there(key)).setValue(value).build();
+    return PutRequest.newBuilder().setKey(prefixes.toDestination(key)).setValue(value).build();
   }
 
   /** Applies the events of each revision in one transaction, unless they exceed the limit of operations. */
-  private boolean follow(WatchResponse response) throws InterruptedException {
+  private boolean applyEvents(WatchResponse response) throws InterruptedException {
     if (response.getCanceled()) {
       throw Failure.error(response.getCompactRevision() != 0
           ? "etcdserver: mvcc: required revision has been compacted"
           : response.getCancelReason());
     }
-    var together = new ArrayList<Event>();
+    var batch = new ArrayList<Event>();
     for (var event : response.getEventsList()) {
-      var isNext = !together.isEmpty()
-          && together.getLast().getKv().getModRevision() != event.getKv().getModRevision();
-      if (isNext || together.size() == operationsMax) {
-        commit(together);
-        together.clear();
+      var isNext = !batch.isEmpty()
+          && batch.getLast().getKv().getModRevision() != event.getKv().getModRevision();
+      if (isNext || batch.size() == operationsMax) {
+        commit(batch);
+        batch.clear();
       }
-      together.add(event);
+      batch.add(event);
     }
-    commit(together);
+    commit(batch);
     return true;
   }
 
-  private void commit(List<Event> together) throws InterruptedException {
-    if (together.isEmpty()) {
+  private void commit(List<Event> batch) throws InterruptedException {
+    if (batch.isEmpty()) {
       return;
     }
     var changes = TxnRequest.newBuilder();
-    together.forEach(event -> changes.addSuccess(operation(event)));
+    batch.forEach(event -> changes.addSuccess(operation(event)));
     try {
-      destination.once(Rpcs.txn(), changes.build(), never);
+      destination.callOnce(Rpcs.txn(), changes.build(), noDeadline);
     } catch (RpcException refused) {
       throw Failure.error(ErrorText.of(refused.status()));
     }
-    copied.addAndGet(together.size());
+    copied.addAndGet(batch.size());
   }
 
   private RequestOp operation(Event event) {
     var key = event.getKv().getKey();
     return event.getType() == Event.EventType.DELETE
         ? RequestOp.newBuilder()
-            .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(prefixes.there(key))).build()
+            .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(prefixes.toDestination(key))).build()
         : RequestOp.newBuilder().setRequestPut(put(key, event.getKv().getValue())).build();
   }
 }

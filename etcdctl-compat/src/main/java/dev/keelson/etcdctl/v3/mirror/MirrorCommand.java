@@ -30,7 +30,7 @@ public final class MirrorCommand {
       Flag.text("dest-prefix", "", "replace --prefix with this prefix in the destination"),
       Flag.text("dest-user", "", "user[:password] for the destination"),
       Flag.number("max-txn-ops", 128, "maximum number of operations per transaction in the destination"),
-      Flag.truth("no-dest-prefix", "strip --prefix from the keys in the destination"),
+      Flag.bool("no-dest-prefix", "strip --prefix from the keys in the destination"),
       Flag.text("prefix", "", "mirror only keys with this prefix"),
       Flag.number("rev", 0, "source revision to start from (0: copy all keys first)"));
 
@@ -49,17 +49,17 @@ public final class MirrorCommand {
     }
     var prefix = arguments.text("prefix");
     var name = arguments.text("dest-prefix");
-    var bare = arguments.truth("no-dest-prefix");
+    var bare = arguments.bool("no-dest-prefix");
     if (bare && !name.isEmpty()) {
       throw Failure.badArguments("`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one");
     }
     var destinationPrefix = bare ? "" : name.isEmpty() ? prefix : name;
     var files = new TlsFiles(
         arguments.text("dest-cacert"), arguments.text("dest-cert"), arguments.text("dest-key"), false);
-    var security = new Security(files, arguments.truth("dest-insecure-transport"));
+    var security = new Security(files, arguments.bool("dest-insecure-transport"));
     var copied = new AtomicLong();
     var login = session.login("dest-user", "dest-password");
-    try (var destination = session.client().to(session.words().getFirst(), security, login)) {
+    try (var destination = session.client().forCluster(session.words().getFirst(), security, login)) {
       destination.logIn(session.deadline());
       Threads.start("count", () -> count(session, copied));
       new Mirror(
@@ -82,7 +82,7 @@ public final class MirrorCommand {
         session.terminal().out().flush();
         return true;
       });
-    } catch (InterruptedException ended) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 
 /** Replaces the prefix of keys. */
 record Prefixes(ByteString source, ByteString destination) {
-  ByteString there(ByteString key) {
+  ByteString toDestination(ByteString key) {
     return destination.concat(key.substring(source.size()));
   }
 }

@@ -24,7 +24,7 @@ import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.kv.KeyRange;
 import dev.keelson.etcdctl.v3.session.Session;
 import dev.keelson.etcdctl.v3.session.Words;
-import dev.keelson.etcdctl.v3.watch.Watching;
+import dev.keelson.etcdctl.v3.watch.ResumingWatch;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -39,14 +39,14 @@ final class Candidacy {
 
   private final Client client;
   private final Time time;
-  private final Deadline never;
+  private final Deadline noDeadline;
   private final KeyRange name;
   private final Handover handover;
   private final long ttlSeconds;
   private HeldLease lease;
   private long createRevision;
   /** Our key, if it was the oldest as soon as it was created. */
-  private @Nullable RangeResponse unopposed;
+  private @Nullable RangeResponse uncontended;
 
   /** Obtains a lease, and starts renewing it. */
   Candidacy(Session session, String name, long ttlSeconds) throws RpcException, InterruptedException {
@@ -55,7 +55,7 @@ final class Candidacy {
     handover = session.handover();
     this.name = KeyRange.prefix(name + "/");
     this.ttlSeconds = ttlSeconds;
-    never = Deadline.never(time);
+    noDeadline = Deadline.never(time);
     lease = HeldLease.grant(client, ttlSeconds, time);
   }
 
@@ -71,8 +71,8 @@ final class Candidacy {
     return name.key().concat(Words.bytes(Long.toHexString(lease.id())));
   }
 
-  Optional<RangeResponse> unopposed() {
-    return Optional.ofNullable(unopposed);
+  Optional<RangeResponse> uncontended() {
+    return Optional.ofNullable(uncontended);
   }
 
   /** Creates our key, waits until all older ones are deleted, and returns it. */
@@ -84,20 +84,20 @@ final class Candidacy {
     // A lease that was granted before Java started may have expired since. That only costs our place in the queue.
     if (handover.holdsSignals() && !lease.awaitRenewal()) {
       hasKey = false;
-      unopposed = null;
+      uncontended = null;
       lease = HeldLease.grant(client, ttlSeconds, time);
     }
     if (!hasKey) {
       putOwnKey(value);
     }
-    while (unopposed == null) {
+    while (uncontended == null) {
       var before = predecessor();
       if (before.getKvsCount() == 0) {
         break;
       }
       awaitDeletion(before.getKvs(0).getKey(), before.getHeader().getRevision());
     }
-    return own();
+    return readOwnKey();
   }
 
   /** Puts our key, unless an attempt whose response was lost has done so. recipe.c sends the same request. */
@@ -107,44 +107,44 @@ final class Candidacy {
         .setKey(key).setTarget(CompareTarget.CREATE).setResult(CompareResult.EQUAL).setCreateRevision(0);
     var put = PutRequest.newBuilder().setKey(key).setValue(Words.bytes(value)).setLease(lease.id());
     var get = RangeRequest.newBuilder().setKey(key);
-    var answer = client.once(Rpcs.txn(), TxnRequest.newBuilder()
+    var result = client.callOnce(Rpcs.txn(), TxnRequest.newBuilder()
         .addCompare(absent)
         .addSuccess(RequestOp.newBuilder().setRequestPut(put))
         .addSuccess(RequestOp.newBuilder().setRequestRange(oldest(name)))
         .addFailure(RequestOp.newBuilder().setRequestRange(get))
-        .build(), never);
-    var read = answer.getResponsesList().getLast().getResponseRange();
-    createRevision = answer.getSucceeded() ? answer.getHeader().getRevision() : read.getKvs(0).getCreateRevision();
-    if (answer.getSucceeded() && read.getKvs(0).getKey().equals(key)) {
-      unopposed = read.toBuilder().setHeader(answer.getHeader()).build();
+        .build(), noDeadline);
+    var read = result.getResponsesList().getLast().getResponseRange();
+    createRevision = result.getSucceeded() ? result.getHeader().getRevision() : read.getKvs(0).getCreateRevision();
+    if (result.getSucceeded() && read.getKvs(0).getKey().equals(key)) {
+      uncontended = read.toBuilder().setHeader(result.getHeader()).build();
     }
   }
 
   /** Reads our predecessor, which is the newest key that is older than ours. */
   private RangeResponse predecessor() throws RpcException, InterruptedException {
-    return client.ask(Rpcs.range(), RangeRequest.newBuilder()
+    return client.callWithRetry(Rpcs.range(), RangeRequest.newBuilder()
         .setKey(name.key())
         .setRangeEnd(name.end())
         .setSortTarget(SortTarget.CREATE)
         .setSortOrder(SortOrder.DESCEND)
         .setLimit(1)
         .setMaxCreateRevision(createRevision - 1)
-        .build(), never);
+        .build(), noDeadline);
   }
 
   private void awaitDeletion(ByteString other, long revision) throws RpcException, InterruptedException {
     var wanted = WatchCreateRequest.newBuilder().setKey(other).setStartRevision(revision).build();
-    new Watching(client, wanted, time).follow(response ->
+    new ResumingWatch(client, wanted, time).follow(response ->
         response.getEventsList().stream().noneMatch(event -> event.getType() == Event.EventType.DELETE));
   }
 
   /** Reads our key. Throws if it has expired during the wait, because another client may then hold the lock. */
-  private RangeResponse own() throws RpcException, InterruptedException {
-    var answer = client.ask(Rpcs.range(), RangeRequest.newBuilder().setKey(key()).build(), never);
-    if (answer.getKvsCount() == 0) {
+  private RangeResponse readOwnKey() throws RpcException, InterruptedException {
+    var result = client.callWithRetry(Rpcs.range(), RangeRequest.newBuilder().setKey(key()).build(), noDeadline);
+    if (result.getKvsCount() == 0) {
       throw new RpcException(StatusCode.ABORTED, "the lease expired while waiting for the lock or election");
     }
-    return answer;
+    return result;
   }
 
   /** Blocks until the lease is lost. */
@@ -154,7 +154,7 @@ final class Candidacy {
 
   /** Deletes our key, so that the next candidate can continue. */
   void release() throws RpcException, InterruptedException {
-    client.once(Rpcs.deleteRange(), DeleteRangeRequest.newBuilder().setKey(key()).build(),
+    client.callOnce(Rpcs.deleteRange(), DeleteRangeRequest.newBuilder().setKey(key()).build(),
         Deadline.after(RELEASE_TIMEOUT, time));
   }
 }

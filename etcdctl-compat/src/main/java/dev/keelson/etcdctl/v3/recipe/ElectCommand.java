@@ -11,7 +11,7 @@ import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.kv.KeyRange;
 import dev.keelson.etcdctl.v3.kv.RangeReport;
 import dev.keelson.etcdctl.v3.session.Session;
-import dev.keelson.etcdctl.v3.watch.Watching;
+import dev.keelson.etcdctl.v3.watch.ResumingWatch;
 
 /** {@code elect}: takes part in an election with a proposal, or prints the current leader's. */
 final class ElectCommand {
@@ -26,7 +26,7 @@ final class ElectCommand {
       throw Failure.badArguments("elect takes one election name argument and an optional proposal argument");
     }
     try {
-      if (session.arguments().truth("listen")) {
+      if (session.arguments().bool("listen")) {
         if (words.size() > 1) {
           throw Failure.badArguments("proposal given but -l is set");
         }
@@ -46,7 +46,7 @@ final class ElectCommand {
   /** Prints leaders until a signal arrives, which counts as success. */
   private static void observe(Session session, String name) throws RpcException, InterruptedException {
     var client = session.client();
-    try (var _ = Signals.interrupt(session.terminal())) {
+    try (var _ = Signals.install(session.terminal())) {
       printLeaders(session, client, KeyRange.prefix(name + "/"));
     } catch (InterruptedException signal) {
       return;
@@ -61,18 +61,18 @@ final class ElectCommand {
     var shown = ByteString.EMPTY;
     var shownRevision = 0L;
     while (true) {
-      var answer = client.ask(Rpcs.range(), oldest, Deadline.never(time));
-      if (answer.getKvsCount() > 0) {
-        var leader = answer.getKvs(0);
+      var response = client.callWithRetry(Rpcs.range(), oldest, Deadline.never(time));
+      if (response.getKvsCount() > 0) {
+        var leader = response.getKvs(0);
         if (!leader.getKey().equals(shown) || leader.getModRevision() != shownRevision) {
-          session.report(new RangeReport(answer.toBuilder().clearMore().setCount(1).build(), false));
+          session.report(new RangeReport(response.toBuilder().clearMore().setCount(1).build(), false));
           shown = leader.getKey();
           shownRevision = leader.getModRevision();
         }
       }
       var wanted = WatchCreateRequest.newBuilder()
-          .setKey(range.key()).setRangeEnd(range.end()).setStartRevision(answer.getHeader().getRevision() + 1);
-      new Watching(client, wanted.build(), time).follow(_ -> false);
+          .setKey(range.key()).setRangeEnd(range.end()).setStartRevision(response.getHeader().getRevision() + 1);
+      new ResumingWatch(client, wanted.build(), time).follow(_ -> false);
     }
   }
 }

@@ -7,7 +7,7 @@ import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.time.Deadline;
 import dev.keelson.etcdctl.v3.client.Client;
 import dev.keelson.etcdctl.v3.client.Rpcs;
-import dev.keelson.etcdctl.v3.lease.LeaseKeeper;
+import dev.keelson.etcdctl.v3.lease.LeaseRenewer;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
@@ -23,21 +23,21 @@ final class HeldLease {
 
   static HeldLease grant(Client client, long ttlSeconds, Time time) throws RpcException, InterruptedException {
     var request = LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build();
-    var granted = client.once(Rpcs.leaseGrant(), request, Deadline.never(time));
+    var granted = client.callOnce(Rpcs.leaseGrant(), request, Deadline.never(time));
     var lease = new HeldLease(granted.getID());
     var expiry = Deadline.after(Duration.ofSeconds(granted.getTTL()), time);
-    var keeper = new LeaseKeeper(client, lease.id, expiry, time);
-    Threads.start("lease keeper", () -> lease.keep(keeper));
+    var keeper = new LeaseRenewer(client, lease.id, expiry, time);
+    Threads.start("lease keeper", () -> lease.keepAlive(keeper));
     return lease;
   }
 
-  private void keep(LeaseKeeper keeper) {
+  private void keepAlive(LeaseRenewer keeper) {
     try {
-      keeper.keep(_ -> renewedOrLost.countDown());
-    } catch (RpcException gone) {
+      keeper.keepAlive(_ -> renewedOrLost.countDown());
+    } catch (RpcException failed) {
       // The finally block wakes the waiting threads.
       return;
-    } catch (InterruptedException ended) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } finally {
       lost.countDown();

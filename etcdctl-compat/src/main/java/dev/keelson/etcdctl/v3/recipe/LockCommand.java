@@ -35,15 +35,15 @@ final class LockCommand {
       hold(session, candidacy, "", "session expired");
       return;
     }
-    var ended = session.handover().status();
-    if (ended.isPresent()) {
-      execute(candidacy, () -> new ExitStatus(ended.getAsInt()));
+    var exitStatus = session.handover().status();
+    if (exitStatus.isPresent()) {
+      execute(candidacy, () -> new ExitStatus(exitStatus.getAsInt()));
       return;
     }
     long revision;
-    try (var _ = Signals.interrupt(session.terminal())) {
+    try (var _ = Signals.install(session.terminal())) {
       var own = candidacy.acquire("");
-      revision = candidacy.unopposed().orElse(own).getHeader().getRevision();
+      revision = candidacy.uncontended().orElse(own).getHeader().getRevision();
     } catch (InterruptedException signal) {
       release(candidacy);
       throw Failure.error(CANCELED);
@@ -64,7 +64,7 @@ final class LockCommand {
       return;
     }
     var printed = false;
-    try (var _ = Signals.interrupt(session.terminal())) {
+    try (var _ = Signals.install(session.terminal())) {
       session.report(new RangeReport(candidacy.acquire(value), false));
       printed = true;
       candidacy.awaitLoss();
@@ -73,7 +73,7 @@ final class LockCommand {
       release(candidacy);
     }
     if (!printed) { // the signal may have arrived after the key was the oldest, but before Java had started
-      session.report(new RangeReport(candidacy.unopposed().orElseThrow(() -> Failure.error(CANCELED)), false));
+      session.report(new RangeReport(candidacy.uncontended().orElseThrow(() -> Failure.error(CANCELED)), false));
     }
   }
 

@@ -18,7 +18,7 @@ public final class RecipeCommands {
           List.of("etcdctl lock nightly -- sh -c './backup; ./report'"), LockCommand::run);
       case "elect" -> new Command<>(
           path, "<election-name> [proposal]", "Campaign in a leader election, or observe one",
-          List.of(Flag.truth("listen", "print each elected leader without campaigning").letter('l')),
+          List.of(Flag.bool("listen", "print each elected leader without campaigning").letter('l')),
           List.of("etcdctl elect scheduler $(hostname)", "etcdctl elect scheduler --listen"), ElectCommand::run);
       default -> null;
     };

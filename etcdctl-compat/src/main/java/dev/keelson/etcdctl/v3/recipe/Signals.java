@@ -18,26 +18,26 @@ final class Signals implements AutoCloseable {
   /** The size of {@code struct signalfd_siginfo}. */
   private static final int SIGNAL_BYTES = 128;
 
-  private final Thread command = Thread.currentThread();
-  private final @Nullable FileChannel held;
+  private final Thread commandThread = Thread.currentThread();
+  private final @Nullable FileChannel signalFd;
   private boolean closed;
 
-  private Signals(@Nullable FileChannel held) {
-    this.held = held;
+  private Signals(@Nullable FileChannel signalFd) {
+    this.signalFd = signalFd;
   }
 
   /** Includes a signal that arrived while Java was starting, if {@code etcdctl-quick} has blocked it. */
-  static Signals interrupt(Terminal terminal) {
+  static Signals install(Terminal terminal) {
     if (Handover.of(terminal.environment()).holdsSignals()) {
-      var held = new FileInputStream(FileDescriptor.in).getChannel();
-      var signals = new Signals(held);
-      Threads.startPlatform("signals", () -> signals.read(held));
+      var signalFd = new FileInputStream(FileDescriptor.in).getChannel();
+      var signals = new Signals(signalFd);
+      Threads.startPlatform("signals", () -> signals.read(signalFd));
       return signals;
     }
     var signals = new Signals(null);
     try {
       Runtime.getRuntime().addShutdownHook(Threads.platformFactory("signals").newThread(signals::delayExit));
-    } catch (IllegalStateException exitsAlready) {
+    } catch (IllegalStateException shuttingDown) {
       signals.deliver();
     }
     return signals;
@@ -58,15 +58,15 @@ final class Signals implements AutoCloseable {
   private void delayExit() {
     deliver();
     try {
-      command.join();
-    } catch (InterruptedException ended) {
+      commandThread.join();
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
 
   private synchronized void deliver() {
     if (!closed) {
-      command.interrupt();
+      commandThread.interrupt();
     }
   }
 
@@ -77,10 +77,10 @@ final class Signals implements AutoCloseable {
     }
     var _ = Thread.interrupted();
     try {
-      if (held != null) {
-        held.close(); // or Java waits 0.3 s at exit for the thread that reads
+      if (signalFd != null) {
+        signalFd.close(); // or Java waits 0.3 s at exit for the thread that reads
       }
-    } catch (IOException alreadyGone) {
+    } catch (IOException alreadyClosed) {
       // The process still exits.
       return;
     }

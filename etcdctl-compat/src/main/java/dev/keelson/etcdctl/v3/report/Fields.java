@@ -35,7 +35,7 @@ public final class Fields {
     return raw(name, Long.toString(value));
   }
 
-  public Fields truth(String name, boolean value) {
+  public Fields bool(String name, boolean value) {
     return raw(name, Boolean.toString(value));
   }
 
@@ -53,7 +53,7 @@ public final class Fields {
   }
 
   /** Prints the empty line between the items of a list. */
-  public Fields gap() {
+  public Fields blankLine() {
     out.print("\n");
     return this;
   }

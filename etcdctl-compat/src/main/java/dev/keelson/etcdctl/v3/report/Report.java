@@ -5,7 +5,7 @@ import dev.keelson.base.GoJson;
 
 /** A response that can be printed in each format. */
 public interface Report {
-  void simple(Text text);
+  void simple(SimpleOutput text);
 
   void fields(Fields fields);
 

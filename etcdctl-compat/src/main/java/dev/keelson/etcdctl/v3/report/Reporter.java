@@ -51,7 +51,7 @@ public final class Reporter {
 
   public void print(Report report) {
     switch (format) {
-      case SIMPLE -> report.simple(new Text(out, hex));
+      case SIMPLE -> report.simple(new SimpleOutput(out, hex));
       case FIELDS -> report.fields(new Fields(out));
       case JSON -> {
         var json = new GoJson();

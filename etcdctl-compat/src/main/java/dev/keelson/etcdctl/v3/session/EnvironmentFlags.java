@@ -31,14 +31,14 @@ final class EnvironmentFlags {
     this.terminal = terminal;
   }
 
-  Arguments addTo(Arguments said) {
-    var values = new HashMap<>(said.values());
+  Arguments addTo(Arguments commandLine) {
+    var values = new HashMap<>(commandLine.values());
     var known = new HashSet<String>();
     for (var flag : GlobalFlags.ALL) {
       var name = variable(flag);
       var value = terminal.environment().getOrDefault(name, "");
       known.add(name);
-      if (!value.isEmpty() && said.isGiven(flag.name())) {
+      if (!value.isEmpty() && commandLine.isGiven(flag.name())) {
         throw conflict(name);
       }
       if (!value.isEmpty() && isReadable(flag, value)) {
@@ -46,14 +46,14 @@ final class EnvironmentFlags {
       }
     }
     warn(known);
-    return new Arguments(Map.copyOf(values), said.said(), said.words(), said.dashes());
+    return new Arguments(Map.copyOf(values), commandLine.said(), commandLine.words(), commandLine.dashes());
   }
 
   /** Prints every flag under its variable's name, for {@code --debug}. */
   void show(Arguments arguments) {
     // The token is a secret, and is not in the output of etcdctl 3.4.
     var shown = GlobalFlags.ALL.stream().filter(flag -> !flag.name().equals("auth-jwt-token"));
-    shown.sorted(Comparator.comparing(Flag::name)).forEach(flag -> terminal.complain(
+    shown.sorted(Comparator.comparing(Flag::name)).forEach(flag -> terminal.printError(
         variable(flag) + "=" + (flag.kind() == Flag.Kind.TEXTS
             ? "[" + String.join(",", arguments.texts(flag.name())) + "]"
             : arguments.text(flag.name()))));
@@ -64,7 +64,7 @@ final class EnvironmentFlags {
   }
 
   private Failure conflict(String name) {
-    new ServerLog(terminal).say('C', "pkg/flags", "conflicting environment variable \"" + name + "\" is shadowed by"
+    new LegacyLog(terminal).log('C', "pkg/flags", "conflicting environment variable \"" + name + "\" is shadowed by"
         + " corresponding command-line flag (either unset environment variable or disable flag)");
     return Failure.silent(ExitCode.ERROR);
   }
@@ -72,7 +72,7 @@ final class EnvironmentFlags {
   private void warn(Set<String> known) {
     new TreeMap<>(terminal.environment()).forEach((name, value) -> {
       if (name.startsWith(PREFIX) && !name.equals(API) && !known.contains(name)) {
-        new ServerLog(terminal).say('W', "pkg/flags", "unrecognized environment variable " + name + "=" + value);
+        new LegacyLog(terminal).log('W', "pkg/flags", "unrecognized environment variable " + name + "=" + value);
       }
     });
   }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class Session implements AutoCloseable {
   private final Terminal terminal;
   private Arguments arguments;
-  private boolean settled;
+  private boolean environmentApplied;
   private @Nullable Client client;
   private @Nullable Reporter reporter;
 
@@ -59,20 +59,20 @@ public final class Session implements AutoCloseable {
 
   public Client client() throws InterruptedException {
     if (client == null) {
-      settle();
+      applyEnvironment();
       var endpoints = endpoints();
       if (endpoints.isEmpty()) {
         throw new Failure(ExitCode.BAD_CONNECTION, "etcdclient: no available endpoints");
       }
       var token = token();
-      var made = new Client(settings(endpoints), new RetryLog(terminal, SecureRandom::new), terminal.time());
+      var created = new Client(settings(endpoints), new RetryLog(terminal, SecureRandom::new), terminal.time());
       if (!token.isEmpty()) {
-        made.useToken(token);
+        created.useToken(token);
       }
-      made.resume(handover());
+      created.resume(handover());
       reporter();
-      client = made;
-      logIn(made);
+      client = created;
+      logIn(created);
     }
     return client;
   }
@@ -91,22 +91,22 @@ public final class Session implements AutoCloseable {
     return token;
   }
 
-  private void logIn(Client made) throws InterruptedException {
+  private void logIn(Client created) throws InterruptedException {
     try {
-      made.logIn(deadline());
+      created.logIn(deadline());
     } catch (RpcException refused) {
       throw new Failure(ExitCode.BAD_CONNECTION, ErrorText.of(refused.status()));
     }
   }
 
-  private void settle() {
-    if (!settled) {
+  private void applyEnvironment() {
+    if (!environmentApplied) {
       var environment = new EnvironmentFlags(terminal);
       arguments = environment.addTo(arguments);
-      if (arguments.truth("debug")) {
+      if (arguments.bool("debug")) {
         environment.show(arguments);
       }
-      settled = true;
+      environmentApplied = true;
     }
   }
 
@@ -118,7 +118,7 @@ public final class Session implements AutoCloseable {
     }
     try {
       var found = new Discovery(domain, arguments.text("discovery-srv-name"))
-          .clientUrls(arguments.truth("insecure-discovery"), terminal::complain);
+          .clientUrls(arguments.bool("insecure-discovery"), terminal::printError);
       return found.isEmpty() ? arguments.texts("endpoints") : found;
     } catch (IOException unknown) {
       throw Failure.error(String.valueOf(unknown.getMessage()));
@@ -152,18 +152,18 @@ public final class Session implements AutoCloseable {
 
   public TlsFiles tlsFiles() {
     return new TlsFiles(arguments.text("cacert"), arguments.text("cert"), arguments.text("key"),
-        arguments.truth("insecure-skip-tls-verify"),
-        arguments.truth("insecure-discovery") ? "" : arguments.text("discovery-srv"));
+        arguments.bool("insecure-skip-tls-verify"),
+        arguments.bool("insecure-discovery") ? "" : arguments.text("discovery-srv"));
   }
 
   private Security security() {
     var files = tlsFiles();
     if (!handover().isUnary()) { // otherwise etcdctl-quick has used the files, and checking them is slow
-      files.complaint().ifPresent(complaint -> {
-        throw Failure.badArguments(complaint);
+      files.validationError().ifPresent(error -> {
+        throw Failure.badArguments(error);
       });
     }
-    return new Security(files, arguments.truth("insecure-transport"));
+    return new Security(files, arguments.bool("insecure-transport"));
   }
 
   /** Returns the credentials from these two flags, and prompts for a missing password. */
@@ -175,21 +175,21 @@ public final class Session implements AutoCloseable {
       return new ClientSettings.Login(user, password);
     }
     if (colon < 0) {
-      return new ClientSettings.Login(user, new Password(terminal).ask("Password: "));
+      return new ClientSettings.Login(user, new PasswordReader(terminal).prompt("Password: "));
     }
     return new ClientSettings.Login(user.substring(0, colon), user.substring(colon + 1));
   }
 
   /** Returns the value of {@code --write-out}. */
   public String format() {
-    settle();
+    applyEnvironment();
     return arguments.text("write-out");
   }
 
   public Reporter reporter() {
     if (reporter == null) {
-      settle();
-      reporter = Reporter.of(arguments.text("write-out"), arguments.truth("hex"), terminal.out());
+      applyEnvironment();
+      reporter = Reporter.of(arguments.text("write-out"), arguments.bool("hex"), terminal.out());
     }
     return reporter;
   }
@@ -200,24 +200,25 @@ public final class Session implements AutoCloseable {
 
   /** Returns a deadline that is {@code --command-timeout} from now. */
   public Deadline deadline() {
-    settle();
+    applyEnvironment();
     return Deadline.after(arguments.duration("command-timeout"), terminal.time());
   }
 
   /** Sends a request that is safe to retry at another endpoint. */
-  public <Q extends MessageLite, A extends MessageLite> A ask(Rpc<Q, A> rpc, Q request) throws InterruptedException {
+  public <Q extends MessageLite, A extends MessageLite> A callWithRetry(Rpc<Q, A> rpc, Q request)
+      throws InterruptedException {
     try {
-      return client().ask(rpc, request, deadline());
+      return client().callWithRetry(rpc, request, deadline());
     } catch (RpcException refused) {
       throw Failure.error(ErrorText.of(refused.status()));
     }
   }
 
   /** Sends a request that must not be repeated. */
-  public <Q extends MessageLite, A extends MessageLite> A change(Rpc<Q, A> rpc, Q request)
+  public <Q extends MessageLite, A extends MessageLite> A callOnce(Rpc<Q, A> rpc, Q request)
       throws InterruptedException {
     try {
-      return client().once(rpc, request, deadline());
+      return client().callOnce(rpc, request, deadline());
     } catch (RpcException refused) {
       throw Failure.error(ErrorText.of(refused.status()));
     }

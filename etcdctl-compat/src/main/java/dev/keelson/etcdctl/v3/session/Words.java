@@ -21,11 +21,11 @@ public final class Words {
   }
 
   /** Parses a hexadecimal member ID. */
-  public static long member(String text) {
+  public static long parseMemberId(String text) {
     try {
       return GoNumber.parseUnsigned(text, 16);
-    } catch (GoSyntaxException wrong) {
-      throw Failure.badArguments("bad member ID arg (" + wrong.text() + "), expecting ID in Hex");
+    } catch (GoSyntaxException invalid) {
+      throw Failure.badArguments("bad member ID arg (" + invalid.text() + "), expecting ID in Hex");
     }
   }
 }

@@ -29,7 +29,7 @@ final class EventCommand {
           .run().requireSuccess();
     } catch (Failure failed) {
       var quoted = words.stream().map(GoQuote::quote).toList();
-      terminal.complain("command [" + String.join(" ", quoted) + "] error (" + failed.text() + ")");
+      terminal.printError("command [" + String.join(" ", quoted) + "] error (" + failed.text() + ")");
       throw Failure.silent(ExitCode.ERROR);
     }
   }

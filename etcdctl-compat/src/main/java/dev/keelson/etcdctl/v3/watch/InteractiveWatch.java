@@ -19,8 +19,8 @@ import java.util.List;
 final class InteractiveWatch {
   private final Session session;
   private final WatchEnvironment environment;
-  private final SharedScreen screen = new SharedScreen();
-  private final List<Watching> watches = new ArrayList<>();
+  private final OutputLock outputLock = new OutputLock();
+  private final List<ResumingWatch> watches = new ArrayList<>();
 
   InteractiveWatch(Session session, WatchEnvironment environment) {
     this.session = session;
@@ -33,38 +33,38 @@ final class InteractiveWatch {
     while (true) {
       var line = lines.next().orElseThrow(
           () -> new Failure(ExitCode.INVALID_INPUT, "Error reading watch request line: EOF"));
-      accept(line, LineWords.of(line));
+      accept(line, LineWords.split(line));
     }
   }
 
   private void accept(String line, List<String> words) throws InterruptedException {
     if (words.isEmpty()) {
-      complain("Invalid command: " + line + " (watch and progress supported)");
+      printError("Invalid command: " + line + " (watch and progress supported)");
       return;
     }
     switch (words.getFirst()) {
       case "watch" -> watch(line, words.subList(1, words.size()));
       case "progress" -> progress();
-      default -> complain("Invalid command " + line + " (only support watch)");
+      default -> printError("Invalid command " + line + " (only support watch)");
     }
   }
 
   private void watch(String line, List<String> words) throws InterruptedException {
     if (words.isEmpty() && environment.key().isEmpty()) {
-      complain("Invalid command " + line + " (command type or key is not provided)");
+      printError("Invalid command " + line + " (command type or key is not provided)");
       return;
     }
     var target = WatchTarget.of(read(words), environment);
-    var watching = new Watching(session.client(), target.request(), true, session.terminal().time());
-    var printer = new WatchPrinter(session, screen, target.execute());
+    var watching = new ResumingWatch(session.client(), target.request(), true, session.terminal().time());
+    var printer = new WatchPrinter(session, outputLock, target.execute());
     watches.add(watching);
     Threads.start("watch", () -> follow(printer, watching));
   }
 
-  private static void follow(WatchPrinter printer, Watching watching) {
+  private static void follow(WatchPrinter printer, ResumingWatch watching) {
     try {
       printer.follow(watching);
-    } catch (InterruptedException ended) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
@@ -72,8 +72,8 @@ final class InteractiveWatch {
   private static Arguments read(List<String> words) {
     try {
       return new CommandLineReader(WatchCommand.FLAGS).read(words);
-    } catch (UsageException wrong) {
-      throw Failure.badArguments(wrong.text());
+    } catch (UsageException invalid) {
+      throw Failure.badArguments(invalid.text());
     }
   }
 
@@ -83,7 +83,7 @@ final class InteractiveWatch {
     }
   }
 
-  private void complain(String text) throws InterruptedException {
-    screen.print(() -> session.terminal().complain(text));
+  private void printError(String text) throws InterruptedException {
+    outputLock.print(() -> session.terminal().printError(text));
   }
 }

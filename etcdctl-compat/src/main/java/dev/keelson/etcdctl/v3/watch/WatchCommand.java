@@ -10,10 +10,10 @@ import java.util.List;
 /** {@code watch}: prints changes to keys, and optionally runs a command for each. */
 public final class WatchCommand {
   static final List<Flag> FLAGS = List.of(
-      Flag.truth("interactive", "read watch and progress commands from stdin").letter('i'),
-      Flag.truth("prefix", "watch all keys that start with the given key"),
-      Flag.truth("prev-kv", "also print the previous value for each event"),
-      Flag.truth("progress-notify", "print the current revision periodically while there are no events"),
+      Flag.bool("interactive", "read watch and progress commands from stdin").letter('i'),
+      Flag.bool("prefix", "watch all keys that start with the given key"),
+      Flag.bool("prev-kv", "also print the previous value for each event"),
+      Flag.bool("progress-notify", "print the current revision periodically while there are no events"),
       Flag.number("rev", 0, "start at this revision (0: only future changes)"));
 
   private WatchCommand() {}
@@ -29,7 +29,7 @@ public final class WatchCommand {
 
   private static void run(Session session) throws InterruptedException {
     var environment = WatchEnvironment.of(session.terminal().environment());
-    if (session.arguments().truth("interactive")) {
+    if (session.arguments().bool("interactive")) {
       new InteractiveWatch(session, environment).run();
       return;
     }
@@ -37,8 +37,8 @@ public final class WatchCommand {
     var request = target.request().toBuilder()
         .setStartRevision(session.handover().revision(target.request().getStartRevision()))
         .build();
-    new WatchPrinter(session, new SharedScreen(), target.execute())
-        .follow(new Watching(session.client(), request, true, session.terminal().time()));
+    new WatchPrinter(session, new OutputLock(), target.execute())
+        .follow(new ResumingWatch(session.client(), request, true, session.terminal().time()));
     throw new Failure(ExitCode.INTERRUPTED, "watch is canceled by the server");
   }
 }

@@ -11,32 +11,33 @@ final class WatchPrinter {
   private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
 
   private final Session session;
-  private final SharedScreen screen;
+  private final OutputLock outputLock;
   private final List<String> execute;
 
-  WatchPrinter(Session session, SharedScreen screen, List<String> execute) {
+  WatchPrinter(Session session, OutputLock outputLock, List<String> execute) {
     this.session = session;
-    this.screen = screen;
+    this.outputLock = outputLock;
     this.execute = List.copyOf(execute);
   }
 
   /** Prints events until the watch ends. */
-  void follow(Watching watching) throws InterruptedException {
+  void follow(ResumingWatch watching) throws InterruptedException {
     try {
       watching.follow(this::received);
     } catch (RpcException broken) {
-      screen.print(() -> session.terminal().complain("watch was canceled (" + ErrorText.of(broken.status()) + ")"));
+      outputLock.print(() -> session.terminal()
+          .printError("watch was canceled (" + ErrorText.of(broken.status()) + ")"));
     }
   }
 
   private boolean received(WatchResponse response) throws InterruptedException {
-    screen.print(() -> print(response));
+    outputLock.print(() -> print(response));
     return true;
   }
 
   private void print(WatchResponse response) throws InterruptedException {
     if (response.getCanceled()) {
-      session.terminal().complain("watch was canceled (" + reason(response) + ")");
+      session.terminal().printError("watch was canceled (" + reason(response) + ")");
     } else if (response.getEventsCount() == 0) {
       session.terminal().out().println("progress notify: " + response.getHeader().getRevision());
     }

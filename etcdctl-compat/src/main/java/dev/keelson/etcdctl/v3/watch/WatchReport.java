@@ -5,12 +5,12 @@ import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.MessageJson;
 import dev.keelson.etcdctl.v3.report.Report;
-import dev.keelson.etcdctl.v3.report.Text;
+import dev.keelson.etcdctl.v3.report.SimpleOutput;
 
 /** Prints events, and messages about the watch itself. */
 record WatchReport(WatchResponse message) implements Report {
   @Override
-  public void simple(Text text) {
+  public void simple(SimpleOutput text) {
     for (var event : message.getEventsList()) {
       text.line(event.getType().toString());
       if (event.hasPrevKv()) {

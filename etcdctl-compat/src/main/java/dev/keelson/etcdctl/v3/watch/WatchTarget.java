@@ -13,8 +13,8 @@ record WatchTarget(WatchCreateRequest request, List<String> execute) {
 
   /** The key comes from the words or from the environment, and not from both. */
   static WatchTarget of(Arguments arguments, WatchEnvironment environment) {
-    var words = new ArrayList<>(arguments.before());
-    if (arguments.hasDashes() && arguments.after().isEmpty()) {
+    var words = new ArrayList<>(arguments.beforeDashes());
+    if (arguments.hasDashes() && arguments.afterDashes().isEmpty()) {
       throw Failure.badArguments(BAD_NUMBER + " (found separator --, but no commands)");
     }
     if (!environment.key().isEmpty()) {
@@ -29,17 +29,17 @@ record WatchTarget(WatchCreateRequest request, List<String> execute) {
     if (words.isEmpty()) {
       throw Failure.badArguments(BAD_NUMBER);
     }
-    return new WatchTarget(request(arguments, words), arguments.after());
+    return new WatchTarget(request(arguments, words), arguments.afterDashes());
   }
 
   private static WatchCreateRequest request(Arguments arguments, List<String> words) {
-    var range = range(words, arguments.truth("prefix"));
+    var range = range(words, arguments.bool("prefix"));
     return WatchCreateRequest.newBuilder()
         .setKey(range.key())
         .setRangeEnd(range.end())
         .setStartRevision(arguments.number("rev"))
-        .setPrevKv(arguments.truth("prev-kv"))
-        .setProgressNotify(arguments.truth("progress-notify"))
+        .setPrevKv(arguments.bool("prev-kv"))
+        .setProgressNotify(arguments.bool("progress-notify"))
         .build();
   }
 
@@ -50,6 +50,6 @@ record WatchTarget(WatchCreateRequest request, List<String> execute) {
     if (prefix) {
       return KeyRange.prefix(words.getFirst());
     }
-    return words.size() == 2 ? KeyRange.between(words.getFirst(), words.getLast()) : KeyRange.one(words.getFirst());
+    return words.size() == 2 ? KeyRange.between(words.getFirst(), words.getLast()) : KeyRange.single(words.getFirst());
   }
 }

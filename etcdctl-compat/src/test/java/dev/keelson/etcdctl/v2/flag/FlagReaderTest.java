@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 final class FlagReaderTest {
   private final FlagReader reader = new FlagReader(List.of(
-      Flag.number("ttl", ""), Flag.truth("recursive r", ""), Flag.text("output o", "simple", ""),
+      Flag.number("ttl", ""), Flag.bool("recursive r", ""), Flag.text("output o", "simple", ""),
       Flag.duration("timeout", "2s", ""), Flag.texts("roles", "")));
 
   private FlagValues read(String line) throws FlagException {
@@ -28,7 +28,7 @@ final class FlagReaderTest {
   @Test
   void flags_behind_the_word_keep_their_values() throws FlagException {
     var values = read("/a --recursive --ttl 5");
-    assertTrue(values.truth("recursive"));
+    assertTrue(values.bool("recursive"));
     assertEquals(5, values.number("ttl"));
     assertEquals(List.of("/a"), values.words());
   }
@@ -44,8 +44,8 @@ final class FlagReaderTest {
 
   @Test
   void a_flag_with_two_names_is_asked_for_by_the_first() throws FlagException {
-    assertTrue(read("-r /a").truth("recursive"));
-    assertTrue(read("/a -r=t").truth("recursive"));
+    assertTrue(read("-r /a").bool("recursive"));
+    assertTrue(read("/a -r=t").bool("recursive"));
     assertEquals("json", read("-o json").text("output"));
   }
 
@@ -72,7 +72,7 @@ final class FlagReaderTest {
 
   @Test
   void a_command_line_behind_two_dashes_stays_as_it_is() throws FlagException {
-    var values = reader.readBefore(List.of("/a", "--ttl", "5", "--", "sh", "-r"));
+    var values = reader.readUntilDashes(List.of("/a", "--ttl", "5", "--", "sh", "-r"));
     assertEquals(5, values.number("ttl"));
     assertEquals(List.of("/a", "--", "sh", "-r"), values.words());
   }

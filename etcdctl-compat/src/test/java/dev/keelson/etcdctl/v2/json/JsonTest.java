@@ -21,8 +21,8 @@ final class JsonTest {
     assertTrue(json.field("node").field("dir").truth());
     assertEquals("-1", json.field("node").field("nodes").items().getFirst().field("ttl").digits());
     assertEquals(2, json.field("node").field("nodes").items().size());
-    assertTrue(json.field("prevNode").isNothing());
-    assertTrue(json.field("none").field("below").isNothing());
+    assertTrue(json.field("prevNode").isNull());
+    assertTrue(json.field("none").field("below").isNull());
   }
 
   @Test

@@ -36,13 +36,13 @@ public final class Admission {
   }
 
   /** Adds plugins that cannot be disabled, before all others. */
-  public Admission after(Mutator mutator, Checker checker) {
+  public Admission prepend(Mutator mutator, Checker checker) {
     return new Admission(Stream.concat(Stream.of(mutator), mutators.stream()).toList(),
         Stream.concat(Stream.of(checker), checkers.stream()).toList());
   }
 
   /** Adds a plugin that cannot be disabled, after all others. */
-  public Admission with(Checker checker) {
+  public Admission append(Checker checker) {
     var all = new ArrayList<>(checkers);
     all.add(checker);
     return new Admission(mutators, all);

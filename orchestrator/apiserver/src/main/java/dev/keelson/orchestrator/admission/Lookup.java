@@ -33,21 +33,21 @@ public interface Lookup {
   }
 
   /** Looks in the cache, then in the store, so that it also finds an object that was just created. */
-  default Optional<ObjectNode> sure(String group, String plural, String namespace, String name) {
+  default Optional<ObjectNode> findOrRead(String group, String plural, String namespace, String name) {
     return find(group, plural, namespace, name).or(() -> read(group, plural, namespace, name));
   }
 
-  default <T extends ApiObject> Optional<T> sure(ObjectType<T> type, String namespace, String name) {
-    return sure(type.group(), type.plural(), namespace, name).map(type::view);
+  default <T extends ApiObject> Optional<T> findOrRead(ObjectType<T> type, String namespace, String name) {
+    return findOrRead(type.group(), type.plural(), namespace, name).map(type::view);
   }
 
-  /** Like {@link #sure}, but the object may be immutable and lack its managedFields. */
-  default Optional<ObjectNode> sureView(String group, String plural, String namespace, String name) {
+  /** Like {@link #findOrRead}, but the object may be immutable and lack its managedFields. */
+  default Optional<ObjectNode> viewOrRead(String group, String plural, String namespace, String name) {
     return view(group, plural, namespace, name).or(() -> read(group, plural, namespace, name));
   }
 
-  default <T extends ApiObject> Optional<T> sureView(ObjectType<T> type, String namespace, String name) {
-    return sureView(type.group(), type.plural(), namespace, name).map(type::view);
+  default <T extends ApiObject> Optional<T> viewOrRead(ObjectType<T> type, String namespace, String name) {
+    return viewOrRead(type.group(), type.plural(), namespace, name).map(type::view);
   }
 
   /** Lists objects from the cache, which may be slightly stale, sorted by name. */
@@ -66,8 +66,8 @@ public interface Lookup {
     return type.views(views(type.group(), type.plural(), namespace));
   }
 
-  default Forms forms() {
-    return Forms.ONE;
+  default VersionConverter converter() {
+    return VersionConverter.SINGLE_VERSION;
   }
 
   /** Returns the plural resource name of a kind; empty if the server stores no such kind. */
@@ -82,5 +82,5 @@ public interface Lookup {
    * @param change returns the object to store, or its argument if nothing changes. May throw to cancel, and may run
    *     several times
    */
-  void change(String group, String plural, String namespace, String name, UnaryOperator<ObjectNode> change);
+  void updateStatus(String group, String plural, String namespace, String name, UnaryOperator<ObjectNode> change);
 }

@@ -13,8 +13,8 @@ import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.types.apiregistration.v1.APIService;
 import dev.keelson.orchestrator.types.apiregistration.v1.APIServiceSpec;
 import dev.keelson.orchestrator.user.User;
-import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import dev.keelson.orchestrator.webhook.ServiceAddress;
+import dev.keelson.orchestrator.webhook.WebhookCaller.CallFailed;
 import dev.keelson.serving.http.Header;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -40,7 +40,7 @@ public final class Aggregator {
 
   private final Lookup lookup;
   private final AddressPolicy addressPolicy;
-  private final Supplier<Identity> own;
+  private final Supplier<Identity> identitySupplier;
   private final ProxyHeaders names;
   private final RandomGenerator random;
   private final boolean sandboxed;
@@ -53,20 +53,21 @@ public final class Aggregator {
   /**
    * Creates an aggregator without registrations.
    *
-   * @param own supplies the current client certificate with which this server authenticates to aggregated servers
+   * @param identitySupplier supplies the current client certificate with which this server authenticates to aggregated
+   *     servers
    * @param names the names of the headers in which aggregated servers expect the user
    * @param random chooses among the endpoints of a service
    * @param sandboxed see {@link Relay}
    */
-  public Aggregator(Lookup lookup, AddressPolicy addressPolicy, Supplier<Identity> own, ProxyHeaders names,
+  public Aggregator(Lookup lookup, AddressPolicy addressPolicy, Supplier<Identity> identitySupplier, ProxyHeaders names,
       RandomGenerator random, boolean sandboxed) {
     this.lookup = lookup;
     this.addressPolicy = addressPolicy;
-    this.own = own;
+    this.identitySupplier = identitySupplier;
     this.names = names;
     this.random = random;
     this.sandboxed = sandboxed;
-    this.clientIdentity = own.get();
+    this.clientIdentity = identitySupplier.get();
   }
 
   /**
@@ -89,18 +90,18 @@ public final class Aggregator {
   private void register(String name, APIServiceSpec spec) {
     try {
       registrations.put(name, new Registration(
-          name, spec, new Relay(dialer(spec), sandboxed, this::userHeaders, names::include), random));
-    } catch (IOException | GeneralSecurityException | IllegalArgumentException unfit) {
-      LOG.warn("APIService {} is unavailable because its caBundle is invalid: {}", name, unfit.getMessage());
+          name, spec, new Relay(dialer(spec), sandboxed, this::userHeaders, names::isIdentityHeader), random));
+    } catch (IOException | GeneralSecurityException | IllegalArgumentException invalid) {
+      LOG.warn("APIService {} is unavailable because its caBundle is invalid: {}", name, invalid.getMessage());
       registrations.remove(name);
     }
   }
 
   /** Switches to this server's renewed client certificate, if there is one. */
   synchronized void renew() {
-    var now = own.get();
-    if (!now.certificate().equals(clientIdentity.certificate())) {
-      clientIdentity = now;
+    var current = identitySupplier.get();
+    if (!current.certificate().equals(clientIdentity.certificate())) {
+      clientIdentity = current;
       registrations().forEach(each -> register(each.name(), each.spec()));
     }
   }
@@ -133,7 +134,7 @@ public final class Aggregator {
   private static Header header(String name, String value) {
     try {
       return new Header(name, value);
-    } catch (IllegalArgumentException unfit) {
+    } catch (IllegalArgumentException invalid) {
       throw Refusals.badRequest("invalid header field value for \"" + name + "\"");
     }
   }
@@ -160,12 +161,12 @@ public final class Aggregator {
    *
    * @return whether the request was forwarded
    */
-  public boolean answer(ApiCall call, Availability availability) {
+  public boolean tryForward(ApiCall call, Availability availability) {
     var version = version(call).filter(this::has);
     // Do not wait for the next check: after a rotation, the old certificate may be rejected within seconds.
     version.ifPresent(_ -> renew());
     var registration = version.flatMap(this::find);
-    registration.ifPresent(there -> pass(call, there, availability));
+    registration.ifPresent(found -> forward(call, found, availability));
     return registration.isPresent();
   }
 
@@ -174,19 +175,19 @@ public final class Aggregator {
    * do not wait. A resource request checks the server again first, so that discovery is up to date before any client
    * gets a response.
    */
-  private void pass(ApiCall call, Registration registration, Availability availability) {
+  private void forward(ApiCall call, Registration registration, Availability availability) {
     if (!availability.isAvailable(registration.version())
         && (call.info().target().isEmpty() || !availability.checkNow(registration))) {
       throw Refusals.unavailable("service unavailable");
     }
     try {
-      registration.relay().pass(call, registration.destinations(lookup, call.http().target()).getFirst());
-    } catch (CallFailed nobody) {
+      registration.relay().forward(call, registration.destinations(lookup, call.http().target()).getFirst());
+    } catch (CallFailed noEndpoints) {
       failureListener.run();
       throw Refusals.unavailable("service unavailable");
-    } catch (Refusal silent) {
+    } catch (Refusal refusal) {
       failureListener.run();
-      throw silent;
+      throw refusal;
     }
   }
 

@@ -16,8 +16,8 @@ import dev.keelson.orchestrator.types.apiregistration.v1.APIServiceCondition;
 import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.types.meta.v1.APIResourceList;
 import dev.keelson.orchestrator.user.User;
-import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import dev.keelson.orchestrator.webhook.ServiceAddress;
+import dev.keelson.orchestrator.webhook.WebhookCaller.CallFailed;
 import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.time.Duration;
@@ -49,9 +49,9 @@ public final class Availability implements AutoCloseable {
   private static final String PLURAL = "apiservices";
   private static final User SELF = new User("system:kube-aggregator", "", List.of("system:masters"), Map.of());
 
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
-  private static final int ENDPOINTS_ASKED_MAX = 5;
-  private static final Duration ROUND = Duration.ofSeconds(30);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
+  private static final int ENDPOINTS_TRIED_MAX = 5;
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
 
   /** The interval while a server is not responding, usually because it is starting. */
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
@@ -65,7 +65,7 @@ public final class Availability implements AutoCloseable {
   private final Map<GroupVersion, Result> results = new ConcurrentHashMap<>();
   private final AtomicLong checks = new AtomicLong();
   /** The OpenAPI documents. Only the periodic checks write this map. */
-  private final Map<GroupVersion, AggregatedDocument> described = new ConcurrentSkipListMap<>(
+  private final Map<GroupVersion, AggregatedDocument> documents = new ConcurrentSkipListMap<>(
       Comparator.comparing(GroupVersion::toString));
 
   private final AvailabilityMetrics metrics = new AvailabilityMetrics();
@@ -90,13 +90,13 @@ public final class Availability implements AutoCloseable {
   }
 
   /** Must be called when APIServices have changed. New ones are registered at once, before their first check. */
-  public void look() {
+  public void onServicesChanged() {
     publish();
     worker.wake();
   }
 
   /** Must be called when an APIService's status has changed: another API server may have reached its server first. */
-  public void reported(APIService service) {
+  public void onStatusChanged(APIService service) {
     var spec = service.spec();
     var version = new GroupVersion(spec.group(), spec.version());
     if (service.status().isTrue("Available") && aggregator.has(version) && !isAvailable(version)) {
@@ -153,8 +153,8 @@ public final class Availability implements AutoCloseable {
   }
 
   /** Returns the OpenAPI documents of aggregated servers, including unavailable ones. */
-  public List<AggregatedDocument> described() {
-    return List.copyOf(described.values());
+  public List<AggregatedDocument> documents() {
+    return List.copyOf(documents.values());
   }
 
   public List<Family> families() {
@@ -162,24 +162,25 @@ public final class Availability implements AutoCloseable {
   }
 
   private Next round() {
-    boolean well = check();
-    return aggregator.registrations().isEmpty() ? Next.idle() : Next.after(well ? ROUND : RETRY_INTERVAL);
+    boolean allAvailable = check();
+    return aggregator.registrations().isEmpty() ? Next.idle()
+        : Next.after(allAvailable ? CHECK_INTERVAL : RETRY_INTERVAL);
   }
 
   /** Checks all servers at the same time, so that one that hangs delays no other. Returns whether all are available. */
   private boolean check() {
     aggregator.renew();
-    described.keySet().removeIf(version -> !aggregator.has(version));
+    documents.keySet().removeIf(version -> !aggregator.has(version));
     metrics.retain(aggregator.registrations().stream().map(Registration::name).collect(Collectors.toSet()));
-    var well = new AtomicBoolean(true);
+    var allAvailable = new AtomicBoolean(true);
     try (var threads = Threads.executor("availability-check")) {
       aggregator.registrations().forEach(registration -> threads.execute(() -> {
         if (!check(registration)) {
-          well.set(false);
+          allAvailable.set(false);
         }
       }));
     }
-    return well.get();
+    return allAvailable.get();
   }
 
   /** Updates discovery before the condition, because clients wait for the condition and then read discovery. */
@@ -198,11 +199,11 @@ public final class Availability implements AutoCloseable {
     if (!record(registration, number, resources)) {
       return false;
     }
-    metrics.checked(registration.name(), condition.available(), condition.reason());
+    metrics.recordCheck(registration.name(), condition.available(), condition.reason());
     writeCondition(registration.name(), condition);
     boolean available = isAvailable(registration.version());
     if (available) {
-      describe(registration);
+      fetchOpenApi(registration);
     }
     return available;
   }
@@ -216,10 +217,10 @@ public final class Availability implements AutoCloseable {
     }
     try {
       return discover(registration);
-    } catch (IOException | Refusal silent) {
+    } catch (IOException | Refusal failure) {
       throw new Unavailable("FailedDiscoveryCheck", "failing or missing response from %s/apis/%s: %s".formatted(
-          ServiceAddress.shown(service).replaceFirst("/$", ""), registration.version(), silent.getMessage()));
-    } catch (CallFailed nobody) {
+          ServiceAddress.displayUrl(service).replaceFirst("/$", ""), registration.version(), failure.getMessage()));
+    } catch (CallFailed noEndpoints) {
       throw new Unavailable("MissingEndpoints",
           "endpoints for service/%s in \"%s\" have no addresses".formatted(name, namespace));
     }
@@ -231,32 +232,32 @@ public final class Availability implements AutoCloseable {
 
   /** Reads a path from the first endpoint that responds. */
   private byte[] read(Registration registration, String path) throws CallFailed, IOException {
-    var destinations = registration.destinations(lookup, path).stream().limit(ENDPOINTS_ASKED_MAX).iterator();
+    var destinations = registration.destinations(lookup, path).stream().limit(ENDPOINTS_TRIED_MAX).iterator();
     while (true) {
       try {
-        return registration.relay().read(destinations.next(), SELF, ANSWER_MAX);
-      } catch (IOException | Refusal silent) {
+        return registration.relay().read(destinations.next(), SELF, RESPONSE_TIMEOUT);
+      } catch (IOException | Refusal failure) {
         if (!destinations.hasNext()) {
-          throw silent;
+          throw failure;
         }
       }
     }
   }
 
-  private void describe(Registration registration) {
+  private void fetchOpenApi(Registration registration) {
     var version = registration.version();
-    Describing.ask(version, path -> {
+    OpenApiFetcher.fetch(version, path -> {
       try {
         return read(registration, path);
-      } catch (CallFailed nobody) {
-        throw new IOException(nobody);
+      } catch (CallFailed noEndpoints) {
+        throw new IOException(noEndpoints);
       }
-    }, Optional.ofNullable(described.get(version))).ifPresent(now -> described.put(version, now));
+    }, Optional.ofNullable(documents.get(version))).ifPresent(now -> documents.put(version, now));
   }
 
   private void writeCondition(String name, Condition condition) {
     try {
-      lookup.change(GROUP, PLURAL, "", name, service -> {
+      lookup.updateStatus(GROUP, PLURAL, "", name, service -> {
         condition.write(APIService.of(service), clock.instant());
         return service;
       });

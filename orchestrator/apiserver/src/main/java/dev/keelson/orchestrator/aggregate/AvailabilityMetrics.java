@@ -14,7 +14,7 @@ final class AvailabilityMetrics {
   private final Map<String, Boolean> available = new ConcurrentHashMap<>();
   private final Map<Map<String, String>, Double> outages = new ConcurrentHashMap<>();
 
-  void checked(String name, boolean isAvailable, String reason) {
+  void recordCheck(String name, boolean isAvailable, String reason) {
     var before = available.put(name, isAvailable);
     if (!isAvailable && !Boolean.FALSE.equals(before)) {
       outages.merge(Map.of("name", name, "reason", reason), 1.0, Double::sum);

@@ -11,8 +11,8 @@ import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.types.admissionregistration.v1.ServiceReference;
 import dev.keelson.orchestrator.types.apiregistration.v1.APIServiceSpec;
 import dev.keelson.orchestrator.types.meta.v1.APIResourceList;
-import dev.keelson.orchestrator.webhook.Caller.CallFailed;
 import dev.keelson.orchestrator.webhook.ServiceAddress;
+import dev.keelson.orchestrator.webhook.WebhookCaller.CallFailed;
 import java.net.URI;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -45,7 +45,7 @@ record Registration(String name, APIServiceSpec spec, Relay relay, RandomGenerat
    * @throws CallFailed when it has no endpoints; the message says what is missing
    */
   List<Destination> destinations(Lookup lookup, String target) throws CallFailed {
-    return ServiceAddress.all(service(spec), lookup, random).stream().map(URI::create)
+    return ServiceAddress.endpointUrls(service(spec), lookup, random).stream().map(URI::create)
         .map(address -> new Backend(Role.POD, true, address.getHost().replaceAll("[\\[\\]]", ""), address.getPort()))
         .map(backend -> new Destination(backend, target)).toList();
   }

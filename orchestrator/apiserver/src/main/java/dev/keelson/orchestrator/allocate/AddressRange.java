@@ -24,12 +24,12 @@ record AddressRange(IpNetwork network) {
   }
 
   IPFamily family() {
-    return network.base().isSix() ? IPFamily.IPV6 : IPFamily.IPV4;
+    return network.base().isV6() ? IPFamily.IPV6 : IPFamily.IPV4;
   }
 
   /** Returns how many addresses the allocator chooses from. Higher ones are only allocated on explicit request. */
   int size() {
-    return network.hosts().min(BigInteger.valueOf(Limits.CHOICES_MAX)).intValue();
+    return network.hostCount().min(BigInteger.valueOf(Limits.CHOICES_MAX)).intValue();
   }
 
   /** Returns the address of the service {@code kubernetes}. */

@@ -6,8 +6,8 @@ package dev.keelson.orchestrator.allocate;
  */
 public interface Allocation {
   /** Commits after the Service was stored, and releases what only its previous state used. */
-  void keep();
+  void commit();
 
   /** Rolls back after the write has certainly failed, and releases what was allocated for it. */
-  void giveBack();
+  void rollBack();
 }

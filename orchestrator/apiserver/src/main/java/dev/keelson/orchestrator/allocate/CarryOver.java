@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * not use. Runs before validation, which would otherwise report missing values as forbidden changes.
  */
 public final class CarryOver {
-  private static final List<String> OF_ADDRESSES = List.of(ServiceSpec.CLUSTER_IP_FIELD,
+  private static final List<String> ADDRESS_FIELDS = List.of(ServiceSpec.CLUSTER_IP_FIELD,
       ServiceSpec.CLUSTER_IPS_FIELD, ServiceSpec.IP_FAMILIES_FIELD, ServiceSpec.IP_FAMILY_POLICY_FIELD,
       ServiceSpec.INTERNAL_TRAFFIC_POLICY_FIELD);
 
@@ -55,7 +55,7 @@ public final class CarryOver {
 
   /** Ports are matched by name. A node port that the update gives to another port is not kept. */
   private static void keepNodePorts(ServiceSpec spec, ServiceSpec old) {
-    if (!Services.findsNodePorts(spec) || !Services.findsNodePorts(old)) {
+    if (!Services.allocatesNodePorts(spec) || !Services.allocatesNodePorts(old)) {
       return;
     }
     var given = nodePorts(spec);
@@ -91,7 +91,7 @@ public final class CarryOver {
 
   private static void drop(ServiceSpec spec, ServiceSpec old) {
     if (Services.wantsAddress(old) && !Services.wantsAddress(spec)) {
-      OF_ADDRESSES.forEach(field -> dropUnchanged(spec, old, field));
+      ADDRESS_FIELDS.forEach(field -> dropUnchanged(spec, old, field));
     }
     if (Services.wantsNodePorts(old) && !Services.wantsNodePorts(spec) && nodePorts(old).containsAll(nodePorts(spec))) {
       spec.ports().forEach(ServicePort::removeNodePort);
@@ -102,7 +102,7 @@ public final class CarryOver {
     if (Services.wantsHealthPort(old) && !Services.wantsHealthPort(spec)) {
       dropUnchanged(spec, old, ServiceSpec.HEALTH_CHECK_NODE_PORT_FIELD);
     }
-    if (Services.isBalanced(old) && !Services.isBalanced(spec)) {
+    if (Services.isLoadBalancer(old) && !Services.isLoadBalancer(spec)) {
       dropUnchanged(spec, old, ServiceSpec.ALLOCATE_LOAD_BALANCER_NODE_PORTS_FIELD);
       dropUnchanged(spec, old, ServiceSpec.LOAD_BALANCER_CLASS_FIELD);
     }

@@ -20,16 +20,16 @@ import java.util.stream.Collectors;
  * the object allocates the address, so two servers never allocate the same one. Thread-safe.
  */
 final class ClusterAddresses {
-  static final String KEYS = "ipaddresses/";
+  static final String KEY_PREFIX = "ipaddresses/";
 
-  private final Ledger ledger;
+  private final AllocationStore ledger;
   private final ServiceRanges ranges;
   private final RandomGenerator random;
   private final InstantSource clock;
   /** The last range used for each family. It is tried first, so that a full range does not slow every request. */
   private final Map<IPFamily, AddressRange> lastUsed = new ConcurrentHashMap<>();
 
-  ClusterAddresses(Ledger ledger, ServiceRanges ranges, RandomGenerator random, InstantSource clock) {
+  ClusterAddresses(AllocationStore ledger, ServiceRanges ranges, RandomGenerator random, InstantSource clock) {
     this.ledger = ledger;
     this.ranges = ranges;
     this.random = random;
@@ -41,16 +41,16 @@ final class ClusterAddresses {
     return IpSyntax.parse(address).map(IpSyntax::text).orElse(address);
   }
 
-  void take(IPFamily family, String address, ServiceName service, Mode mode) throws TakenException {
+  void allocate(IPFamily family, String address, ServiceName service, Mode mode) throws AllocationException {
     if (!ranges.isFirst(address) && !isInRange(family, address, false) && !isInRange(family, address, true)) {
-      throw new TakenException(ranges.hasServiceCidrs() && mode != Mode.DRY_RUN
+      throw new AllocationException(ranges.hasServiceCidrs() && mode != Mode.DRY_RUN
           ? "the provided network does not match the current range"
           : "the provided IP (%s) is not in the valid range. The range of valid IPs is %s".formatted(address,
               ready(family, true).stream().map(range -> range.network().toString()).collect(Collectors.joining(","))));
     }
-    boolean free = mode == Mode.TAKE ? create(address, service) : ledger.read(KEYS + name(address)).isEmpty();
+    boolean free = mode == Mode.TAKE ? create(address, service) : ledger.read(KEY_PREFIX + name(address)).isEmpty();
     if (!free) {
-      throw new TakenException("provided IP is already allocated");
+      throw new AllocationException("provided IP is already allocated");
     }
   }
 
@@ -59,20 +59,20 @@ final class ClusterAddresses {
     return ranges.ready(family, fresh).stream().anyMatch(range -> range.network().hasHost(address));
   }
 
-  private List<AddressRange> ready(IPFamily family, boolean fresh) throws TakenException {
+  private List<AddressRange> ready(IPFamily family, boolean fresh) throws AllocationException {
     var ready = ranges.ready(family, fresh);
     if (ready.isEmpty()) {
-      throw new TakenException("no ServiceCIDR with an " + family + " range is ready; create one");
+      throw new AllocationException("no ServiceCIDR with an " + family + " range is ready; create one");
     }
     return ready;
   }
 
   /** Allocates any free address; a dry run gets an invalid one, as from kube-apiserver. */
-  String takeAny(IPFamily family, ServiceName service, Mode mode) throws TakenException {
+  String allocateAny(IPFamily family, ServiceName service, Mode mode) throws AllocationException {
     if (mode != Mode.TAKE) {
       return ready(family, true).getFirst().network().base().toString();
     }
-    var guessed = guess(family, service);
+    var guessed = tryRandom(family, service);
     if (guessed.isPresent()) {
       return guessed.get();
     }
@@ -86,14 +86,14 @@ final class ClusterAddresses {
         }
       }
     }
-    throw new TakenException("range is full");
+    throw new AllocationException("range is full");
   }
 
-  private Optional<String> guess(IPFamily family, ServiceName service) {
+  private Optional<String> tryRandom(IPFamily family, ServiceName service) {
     var last = lastUsed.get(family);
     var order = Comparator.comparing((AddressRange range) -> !range.equals(last));
     for (var range : ranges.ready(family, false).stream().sorted(order).toList()) {
-      for (int guess = 0; guess < Limits.GUESSES_MAX; guess++) {
+      for (int guess = 0; guess < Limits.RANDOM_TRIES_MAX; guess++) {
         var address = range.at(random.nextInt(range.lowerBand(), range.size()));
         if (create(address, service)) {
           lastUsed.put(family, range);
@@ -106,23 +106,23 @@ final class ClusterAddresses {
 
   /** Releases the address if it belongs to the given service. */
   void release(String address, ServiceName service) {
-    ledger.read(KEYS + name(address)).map(IPAddress::of)
+    ledger.read(KEY_PREFIX + name(address)).map(IPAddress::of)
         .filter(taken -> ServiceName.parent(taken).equals(service))
-        .ifPresent(taken -> ledger.delete(KEYS + name(address), taken.metadata().resourceVersion()));
+        .ifPresent(taken -> ledger.delete(KEY_PREFIX + name(address), taken.metadata().resourceVersion()));
   }
 
   List<IPAddress> records() {
-    return IPAddress.TYPE.views(ledger.list(KEYS));
+    return IPAddress.TYPE.views(ledger.list(KEY_PREFIX));
   }
 
   /** Deletes an IPAddress; returns false if it has changed since it was read. */
   boolean drop(IPAddress record) {
-    return ledger.delete(KEYS + record.name(), record.metadata().resourceVersion());
+    return ledger.delete(KEY_PREFIX + record.name(), record.metadata().resourceVersion());
   }
 
   /** Returns false if another service has the address. */
   boolean create(String address, ServiceName service) {
-    return ledger.create(KEYS + name(address), record(name(address), service).tree());
+    return ledger.create(KEY_PREFIX + name(address), record(name(address), service).tree());
   }
 
   private Optional<String> search(AddressRange range, boolean upperBand, Set<String> taken, ServiceName service) {

@@ -22,7 +22,7 @@ record IpFamilies(List<IPFamily> configured) {
   }
 
   /** Fills in the missing fields, and returns errors for what the cluster cannot provide. */
-  List<FieldError> settle(ServiceSpec spec, Optional<ServiceSpec> old) {
+  List<FieldError> applyDefaults(ServiceSpec spec, Optional<ServiceSpec> old) {
     if (!Services.wantsAddress(spec) || old.filter(before -> staysPreferred(spec, before)).isPresent()) {
       return List.of();
     }
@@ -30,18 +30,18 @@ record IpFamilies(List<IPFamily> configured) {
       spec.setIpFamilyPolicy(policy(spec, old));
     }
     boolean single = spec.ipFamilyPolicy() == IPFamilyPolicy.SINGLE_STACK;
-    var errors = new ArrayList<>(old.map(before -> reduce(spec, before, single)).orElse(List.of()));
+    var errors = new ArrayList<>(old.map(before -> downgrade(spec, before, single)).orElse(List.of()));
     errors.addAll(contradictions(spec, single));
     infer(spec, errors);
     if (!errors.isEmpty()) {
       return errors;
     }
-    if (isUnselected(spec)) {
+    if (isHeadlessWithoutSelector(spec)) {
       // Its endpoints are managed manually, and may have a family without a service range.
       add(spec, !single);
       return List.of();
     }
-    return settleFamilies(spec, single);
+    return defaultFamilies(spec, single);
   }
 
   /** A PreferDualStack service stays unchanged when the cluster gains or loses a second family. */
@@ -51,17 +51,17 @@ record IpFamilies(List<IPFamily> configured) {
         && spec.clusterIPs().equals(old.clusterIPs()) && spec.ipFamilies().equals(old.ipFamilies());
   }
 
-  private static boolean isUnselected(ServiceSpec spec) {
+  private static boolean isHeadlessWithoutSelector(ServiceSpec spec) {
     return Services.isHeadless(spec) && spec.selector().isEmpty();
   }
 
   private static IPFamilyPolicy policy(ServiceSpec spec, Optional<ServiceSpec> old) {
     return old.map(ServiceSpec::ipFamilyPolicy).filter(policy -> policy != IPFamilyPolicy.UNSET)
-        .orElse(isUnselected(spec) ? IPFamilyPolicy.REQUIRE_DUAL_STACK : IPFamilyPolicy.SINGLE_STACK);
+        .orElse(isHeadlessWithoutSelector(spec) ? IPFamilyPolicy.REQUIRE_DUAL_STACK : IPFamilyPolicy.SINGLE_STACK);
   }
 
   /** Drops the second family on a change to SingleStack, and rejects dropping it with any other policy. */
-  private static List<FieldError> reduce(ServiceSpec spec, ServiceSpec old, boolean single) {
+  private static List<FieldError> downgrade(ServiceSpec spec, ServiceSpec old, boolean single) {
     var errors = new ArrayList<FieldError>();
     if (single && spec.clusterIPs().size() > 1 && spec.clusterIPs().equals(old.clusterIPs())) {
       spec.setClusterIPs(List.of(spec.clusterIPs().getFirst()));
@@ -120,7 +120,7 @@ record IpFamilies(List<IPFamily> configured) {
     spec.setIpFamilies(families);
   }
 
-  private List<FieldError> settleFamilies(ServiceSpec spec, boolean single) {
+  private List<FieldError> defaultFamilies(ServiceSpec spec, boolean single) {
     var errors = new ArrayList<FieldError>();
     if (spec.ipFamilyPolicy() == IPFamilyPolicy.REQUIRE_DUAL_STACK && configured.size() < 2) {
       errors.add(FieldError.invalid(POLICY, spec.ipFamilyPolicyText(),

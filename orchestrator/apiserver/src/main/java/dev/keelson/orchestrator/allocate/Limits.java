@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.allocate;
 /** The limits of allocation. */
 final class Limits {
   /** Random tries before all addresses are listed. With a quarter of the range in use, 1 in 65,000 needs the list. */
-  static final int GUESSES_MAX = 8;
+  static final int RANDOM_TRIES_MAX = 8;
 
   /**
    * Attempts to change the record of node ports. Requests of one server take turns, so an attempt is lost only to
@@ -15,7 +15,7 @@ final class Limits {
    * The number of consecutive repairs that must find a node port unused before it is released, as in kube-apiserver.
    * The record does not say when a port was allocated.
    */
-  static final int LEAK_SIGHTINGS = 3;
+  static final int LEAK_ROUNDS = 3;
 
   /** 2^20 addresses, the largest range that kube-apiserver accepts. */
   static final int RANGE_BITS_MAX = 20;

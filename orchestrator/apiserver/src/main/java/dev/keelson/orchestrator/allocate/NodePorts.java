@@ -21,12 +21,12 @@ final class NodePorts {
   private static final String ALLOCATED = "provided port is already allocated";
   private static final int FIRST_PLACEHOLDER = 32_769;
 
-  private final Ledger ledger;
+  private final AllocationStore ledger;
   private final PortRange range;
   private final RandomGenerator random;
-  private final RangeGate gate = new RangeGate();
+  private final NodePortLock gate = new NodePortLock();
 
-  NodePorts(Ledger ledger, PortRange range, RandomGenerator random) {
+  NodePorts(AllocationStore ledger, PortRange range, RandomGenerator random) {
     this.ledger = ledger;
     this.range = range;
     this.random = random;
@@ -37,7 +37,7 @@ final class NodePorts {
   }
 
   /** Allocates all ports or none; returns them in the given order. */
-  List<Integer> take(List<RequestedPort> requested, String service, Mode mode) {
+  List<Integer> allocate(List<RequestedPort> requested, String service, Mode mode) {
     if (requested.isEmpty()) {
       return List.of();
     }
@@ -57,7 +57,7 @@ final class NodePorts {
   }
 
   private List<Integer> placeholders(List<RequestedPort> requested, String service) {
-    var bitmap = taken();
+    var bitmap = allocated();
     var ports = new LinkedHashSet<Integer>();
     long highest = 0;
     for (var desired : requested) {
@@ -76,7 +76,7 @@ final class NodePorts {
     }
   }
 
-  PortBitmap taken() {
+  PortBitmap allocated() {
     return bitmap(read());
   }
 
@@ -93,9 +93,9 @@ final class NodePorts {
    *
    * @param needed is only called when the range has changed
    */
-  void begin(Supplier<? extends Collection<Integer>> needed) {
+  void resetIfRangeChanged(Supplier<? extends Collection<Integer>> needed) {
     var stored = read();
-    if (!isOfRange(stored)) {
+    if (!hasCurrentRange(stored)) {
       stored.setRange(range.toString()).setDataText(with(PortBitmap.empty(range), needed.get()).text());
       ledger.replace(KEY, stored.tree());
     }
@@ -110,7 +110,7 @@ final class NodePorts {
       }
     }
     for (var desired : requested) {
-      int port = desired.any() ? bitmap.free(random).orElseThrow(() -> full(desired)) : desired.port();
+      int port = desired.any() ? bitmap.findFree(random).orElseThrow(() -> full(desired)) : desired.port();
       bitmap = bitmap.with(port);
       taken.add(port);
     }
@@ -183,13 +183,13 @@ final class NodePorts {
   }
 
   private PortBitmap bitmap(RangeAllocation record) {
-    if (!isOfRange(record)) {
+    if (!hasCurrentRange(record)) {
       throw Refusals.internal("the provided range does not match the current range");
     }
     return PortBitmap.of(range, record.dataText());
   }
 
-  private boolean isOfRange(RangeAllocation record) {
+  private boolean hasCurrentRange(RangeAllocation record) {
     return record.range().equals(range.toString());
   }
 }

@@ -45,12 +45,12 @@ record PortBitmap(PortRange range, BigInteger bits) {
   }
 
   /** Returns a random free port, from the upper band if possible. */
-  Optional<Integer> free(RandomGenerator random) {
+  Optional<Integer> findFree(RandomGenerator random) {
     int lower = range.lowerBand();
-    return free(lower, range.size(), random).or(() -> free(0, lower, random));
+    return findFree(lower, range.size(), random).or(() -> findFree(0, lower, random));
   }
 
-  private Optional<Integer> free(int from, int end, RandomGenerator random) {
+  private Optional<Integer> findFree(int from, int end, RandomGenerator random) {
     if (from >= end) {
       return Optional.empty();
     }

@@ -77,7 +77,7 @@ record PortPlan(List<RequestedPort> requested, Set<Integer> freed) {
   }
 
   private static boolean isRequested(ServicePort port, ServiceSpec spec, Set<Integer> had) {
-    return port.nodePort() == 0 ? Services.findsNodePorts(spec) : !had.contains(port.nodePort());
+    return port.nodePort() == 0 ? Services.allocatesNodePorts(spec) : !had.contains(port.nodePort());
   }
 
   private static RequestedPort desired(ServiceSpec spec, int index) {

@@ -28,7 +28,7 @@ public final class Repair {
   private Set<String> orphans = Set.of();
 
   /** How many rounds in a row have found this port without a service. */
-  private final Map<Integer, Integer> sightings = new HashMap<>();
+  private final Map<Integer, Integer> unusedRounds = new HashMap<>();
 
   Repair(ClusterAddresses addresses, NodePorts ports) {
     this.addresses = addresses;
@@ -41,10 +41,10 @@ public final class Repair {
    * @param services lists the current Services from the store
    */
   public Repaired run(Supplier<List<Service>> services) {
-    ports.begin(() -> nodePorts(services.get()));
+    ports.resetIfRangeChanged(() -> nodePorts(services.get()));
     // Read the records before the Services, so that anything allocated from now on is ignored.
     var records = addresses.records();
-    var taken = ports.taken();
+    var taken = ports.allocated();
     var existing = services.get();
     return new Repaired(
         addMissingAddresses(existing, records), dropLeakedAddresses(existing, records), repairPorts(existing, taken));
@@ -98,9 +98,9 @@ public final class Repair {
 
   private List<Integer> leaked(Set<Integer> needed, PortBitmap taken) {
     var suspects = taken.ports().stream().filter(port -> !needed.contains(port)).toList();
-    sightings.keySet().retainAll(suspects);
-    suspects.forEach(port -> sightings.merge(port, 1, Integer::sum));
-    return suspects.stream().filter(port -> sightings.getOrDefault(port, 0) >= Limits.LEAK_SIGHTINGS).toList();
+    unusedRounds.keySet().retainAll(suspects);
+    suspects.forEach(port -> unusedRounds.merge(port, 1, Integer::sum));
+    return suspects.stream().filter(port -> unusedRounds.getOrDefault(port, 0) >= Limits.LEAK_ROUNDS).toList();
   }
 
   /** The number of corrections in one round. */

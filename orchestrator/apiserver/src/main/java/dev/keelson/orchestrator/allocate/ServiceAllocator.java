@@ -32,22 +32,22 @@ public final class ServiceAllocator {
   private final ClusterAddresses addresses;
   private final IpFamilies families;
   private final NodePorts ports;
-  private final Mode dry;
-  private final Function<ServiceSpec, PortPlan> firstPlan;
+  private final Mode dryRunMode;
+  private final Function<ServiceSpec, PortPlan> createPlan;
 
   /**
    * @param portRange such as {@code 30000-32767}
    * @throws IllegalArgumentException if the port range is malformed
    */
   public ServiceAllocator(
-      Ledger ledger, ServiceRanges ranges, String portRange, RandomGenerator random, InstantSource clock) {
+      AllocationStore ledger, ServiceRanges ranges, String portRange, RandomGenerator random, InstantSource clock) {
     this.primary = ranges.configured().getFirst();
     this.addresses = new ClusterAddresses(ledger, ranges, random, clock);
     this.families = new IpFamilies(ranges.configured().stream().map(AddressRange::family).toList());
     this.ports = new NodePorts(ledger, PortRange.of(portRange), random);
     // With 1.32 emulated (no ServiceCIDRs), Keelson keeps its earlier behavior for dry runs and shared ports.
-    this.dry = ranges.hasServiceCidrs() ? Mode.DRY_RUN : Mode.CHECK;
-    this.firstPlan = ranges.hasServiceCidrs() ? PortPlan::create : PortPlan::sharing;
+    this.dryRunMode = ranges.hasServiceCidrs() ? Mode.DRY_RUN : Mode.CHECK;
+    this.createPlan = ranges.hasServiceCidrs() ? PortPlan::create : PortPlan::sharing;
   }
 
   /** Returns the address of the service {@code kubernetes}. */
@@ -67,30 +67,30 @@ public final class ServiceAllocator {
    * @throws Refusal if an address or port is not available
    */
   public Allocation create(Service service, boolean dryRun) {
-    return create(service, dryRun ? dry : Mode.TAKE);
+    return create(service, dryRun ? dryRunMode : Mode.TAKE);
   }
 
   private Allocation create(Service service, Mode mode) {
     var spec = service.editSpec();
-    settle(spec, Optional.empty(), service);
-    var taken = needsAddress(spec) ? takeAddresses(service, spec, List.of(), mode) : List.<String>of();
-    return takePorts(service, firstPlan.apply(spec), new Taking(taken, List.of(), mode));
+    defaultIpFamilies(spec, Optional.empty(), service);
+    var taken = needsAddress(spec) ? allocateAddresses(service, spec, List.of(), mode) : List.<String>of();
+    return allocatePorts(service, createPlan.apply(spec), new AddressChange(taken, List.of(), mode));
   }
 
   public Allocation update(Service service, Service stored, boolean dryRun) {
-    return update(service, stored, dryRun ? dry : Mode.TAKE);
+    return update(service, stored, dryRun ? dryRunMode : Mode.TAKE);
   }
 
   private Allocation update(Service service, Service stored, Mode mode) {
     var spec = service.editSpec();
     var old = stored.spec();
-    settle(spec, Optional.of(old), service);
+    defaultIpFamilies(spec, Optional.of(old), service);
     var held = needsAddress(old) ? Services.addresses(old) : List.<String>of();
     boolean gains = needsAddress(spec) && !Services.isHeadless(old) && spec.ipFamilies().size() > held.size();
-    var taken = gains ? takeAddresses(service, spec, held, mode) : List.<String>of();
+    var taken = gains ? allocateAddresses(service, spec, held, mode) : List.<String>of();
     var kept = Services.wantsAddress(spec) ? Services.addresses(spec) : List.<String>of();
     var freed = held.stream().filter(address -> !kept.contains(address)).toList();
-    return takePorts(service, PortPlan.update(spec, old), new Taking(taken, freed, mode));
+    return allocatePorts(service, PortPlan.update(spec, old), new AddressChange(taken, freed, mode));
   }
 
   /**
@@ -99,7 +99,7 @@ public final class ServiceAllocator {
    * @throws Refusal if an address or port is not available
    */
   public void preview(Service service, Optional<Service> stored, boolean dryRun) {
-    var mode = dryRun ? dry : Mode.CHECK;
+    var mode = dryRun ? dryRunMode : Mode.CHECK;
     var _ = stored.isPresent() ? update(service, stored.get(), mode) : create(service, mode);
   }
 
@@ -134,22 +134,23 @@ public final class ServiceAllocator {
     return Services.wantsAddress(spec) && !Services.isHeadless(spec);
   }
 
-  private void settle(ServiceSpec spec, Optional<ServiceSpec> old, Service service) {
-    var errors = families.settle(spec, old);
+  private void defaultIpFamilies(ServiceSpec spec, Optional<ServiceSpec> old, Service service) {
+    var errors = families.applyDefaults(spec, old);
     if (!errors.isEmpty()) {
       throw Refusals.invalid("", "Service", service.name(), errors);
     }
   }
 
   /** Allocates an address for each family in which the service has none, and returns the new addresses. */
-  private List<String> takeAddresses(Service service, ServiceSpec spec, List<String> held, Mode mode) {
+  private List<String> allocateAddresses(Service service, ServiceSpec spec, List<String> held, Mode mode) {
     var name = ServiceName.of(service);
     var desired = Services.addresses(spec);
     var all = new ArrayList<>(held);
     try {
       for (var family : spec.ipFamilies().subList(held.size(), spec.ipFamilies().size())) {
         all.add(all.size() < desired.size()
-            ? thisAddress(family, desired.get(all.size()), name, spec, mode) : anyAddress(family, name, mode));
+            ? allocateAddress(family, desired.get(all.size()), name, spec, mode)
+            : allocateAnyAddress(family, name, mode));
       }
     } catch (RuntimeException failed) {
       if (mode == Mode.TAKE) {
@@ -162,36 +163,37 @@ public final class ServiceAllocator {
     return List.copyOf(all.subList(held.size(), all.size()));
   }
 
-  private String anyAddress(IPFamily family, ServiceName name, Mode mode) {
+  private String allocateAnyAddress(IPFamily family, ServiceName name, Mode mode) {
     try {
-      return addresses.takeAny(family, name, mode);
-    } catch (TakenException none) {
+      return addresses.allocateAny(family, name, mode);
+    } catch (AllocationException none) {
       throw Refusals.internal("failed to allocate a serviceIP: " + none.text());
     }
   }
 
-  private String thisAddress(IPFamily family, String address, ServiceName name, ServiceSpec spec, Mode mode) {
+  private String allocateAddress(IPFamily family, String address, ServiceName name, ServiceSpec spec, Mode mode) {
     try {
-      addresses.take(family, address, name, mode);
+      addresses.allocate(family, address, name, mode);
       return address;
-    } catch (TakenException taken) {
+    } catch (AllocationException taken) {
       var why = "failed to allocate IP " + address + ": " + taken.text();
       throw Refusals.invalid("", "Service", name.name(),
           List.of(FieldError.invalid("spec.clusterIPs", spec.clusterIPs().json(), why)));
     }
   }
 
-  private Allocation takePorts(Service service, PortPlan plan, Taking taking) {
+  private Allocation allocatePorts(Service service, PortPlan plan, AddressChange change) {
     var name = ServiceName.of(service);
     try {
-      var taken = ports.take(plan.requested(), name.name(), taking.mode());
+      var taken = ports.allocate(plan.requested(), name.name(), change.mode());
       for (int i = 0; i < taken.size(); i++) {
         plan.requested().get(i).sink().accept(taken.get(i));
       }
-      return taking.mode() != Mode.TAKE ? new Nothing() : new Taken(name, taking, Set.copyOf(taken), plan.freed());
+      return change.mode() != Mode.TAKE ? new NoAllocation()
+          : new PendingAllocation(name, change, Set.copyOf(taken), plan.freed());
     } catch (RuntimeException failed) {
-      if (taking.mode() == Mode.TAKE) {
-        free(name, taking.taken(), Set.of());
+      if (change.mode() == Mode.TAKE) {
+        free(name, change.taken(), Set.of());
       }
       throw failed;
     }
@@ -215,37 +217,37 @@ public final class ServiceAllocator {
    * @param taken the newly allocated addresses
    * @param freed the addresses to release once the Service is stored
    */
-  private record Taking(List<String> taken, List<String> freed, Mode mode) {}
+  private record AddressChange(List<String> taken, List<String> freed, Mode mode) {}
 
-  private final class Taken implements Allocation {
+  private final class PendingAllocation implements Allocation {
     private final ServiceName name;
-    private final Taking taking;
+    private final AddressChange change;
     private final Set<Integer> taken;
     private final Set<Integer> freed;
 
-    private Taken(ServiceName name, Taking taking, Set<Integer> taken, Set<Integer> freed) {
+    private PendingAllocation(ServiceName name, AddressChange change, Set<Integer> taken, Set<Integer> freed) {
       this.name = name;
-      this.taking = taking;
+      this.change = change;
       this.taken = taken;
       this.freed = freed;
     }
 
     @Override
-    public void keep() {
-      free(name, taking.freed(), freed);
+    public void commit() {
+      free(name, change.freed(), freed);
     }
 
     @Override
-    public void giveBack() {
-      free(name, taking.taken(), taken);
+    public void rollBack() {
+      free(name, change.taken(), taken);
     }
   }
 
-  private record Nothing() implements Allocation {
+  private record NoAllocation() implements Allocation {
     @Override
-    public void keep() {}
+    public void commit() {}
 
     @Override
-    public void giveBack() {}
+    public void rollBack() {}
   }
 }

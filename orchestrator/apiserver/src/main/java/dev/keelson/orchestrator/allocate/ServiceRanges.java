@@ -46,7 +46,7 @@ public final class ServiceRanges {
    * @param cached lists the ServiceCIDRs from the cache
    * @param current lists the ServiceCIDRs from the store
    */
-  public ServiceRanges and(Supplier<List<ServiceCIDR>> cached, Supplier<List<ServiceCIDR>> current) {
+  public ServiceRanges withServiceCidrs(Supplier<List<ServiceCIDR>> cached, Supplier<List<ServiceCIDR>> current) {
     return new ServiceRanges(configured, Optional.of(fresh -> fresh ? current.get() : cached.get()));
   }
 

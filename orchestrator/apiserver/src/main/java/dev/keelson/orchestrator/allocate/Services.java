@@ -23,20 +23,20 @@ final class Services {
   }
 
   static boolean wantsNodePorts(ServiceSpec spec) {
-    return spec.type() == ServiceType.NODE_PORT || isBalanced(spec);
+    return spec.type() == ServiceType.NODE_PORT || isLoadBalancer(spec);
   }
 
-  static boolean isBalanced(ServiceSpec spec) {
+  static boolean isLoadBalancer(ServiceSpec spec) {
     return spec.type() == ServiceType.LOAD_BALANCER;
   }
 
   /** Whether node ports that the spec omits are allocated automatically. */
-  static boolean findsNodePorts(ServiceSpec spec) {
-    return wantsNodePorts(spec) && (!isBalanced(spec) || spec.allocateLoadBalancerNodePorts().orElse(true));
+  static boolean allocatesNodePorts(ServiceSpec spec) {
+    return wantsNodePorts(spec) && (!isLoadBalancer(spec) || spec.allocateLoadBalancerNodePorts().orElse(true));
   }
 
   static boolean wantsHealthPort(ServiceSpec spec) {
-    return isBalanced(spec) && spec.externalTrafficPolicy() == ServiceExternalTrafficPolicy.LOCAL;
+    return isLoadBalancer(spec) && spec.externalTrafficPolicy() == ServiceExternalTrafficPolicy.LOCAL;
   }
 
   /** Returns the cluster IPs that the Service has or requests. */

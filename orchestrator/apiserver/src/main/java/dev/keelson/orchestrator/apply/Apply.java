@@ -52,19 +52,19 @@ final class Apply {
     var after = nullsCount ? result : object;
     var changes =
         new VersionedChanges(Comparison.of(before, after, shape).without(writer.ignored()), before, after, writer);
-    var conflicts = new Conflicts(managers.contested(self, changes::in));
+    var conflicts = new Conflicts(managers.conflicts(self, changes::in));
     if (!conflicts.isEmpty() && !force && !LastApplied.allows(conflicts, live, shape, writer)) {
       throw conflicts.refusal();
     }
     managers.release(changes::in, Optional.of(self));
-    stamp(last, claimed.difference(UnmanagedFields.META), !Trees.same(before, after), release);
+    updateTimestamp(last, claimed.difference(UnmanagedFields.META), !Trees.same(before, after), release);
     LastApplied.renew(object, desired, writer);
     Entries.put(object, managers);
     return object.deepCopy();
   }
 
   /** Updates the entry's time if the apply changed the object or, before 1.34, the manager's fields. */
-  private void stamp(ManagerFields last, FieldSet claimed, boolean changed, Release release) {
+  private void updateTimestamp(ManagerFields last, FieldSet claimed, boolean changed, Release release) {
     var same = !changed && (release.atLeast(Release.V1_34)
         || (claimed.equals(last.fields()) && last.apiVersion().equals(writer.apiVersion())));
     managers.put(self, new ManagerFields(writer.apiVersion(), same ? last.time() : now, claimed));

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.apply;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.apply.typed.Typing;
+import dev.keelson.orchestrator.apply.typed.TypeValidation;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.types.ApiObject;
@@ -24,7 +24,7 @@ final class ApplyRestrictions {
     if (object.metadata().hasManagedFields()) {
       throw Refusals.badRequest("metadata.managedFields must be nil");
     }
-    var errors = Typing.errors(desired, shape);
+    var errors = TypeValidation.errors(desired, shape);
     if (!errors.isEmpty()) {
       throw Refusals.badRequest("failed to create typed patch object (%s/%s; %s): %s".formatted(
           object.namespace(), object.name(), groupVersionKind(apiVersion, kind), errors));

@@ -51,7 +51,7 @@ final class Entries {
   }
 
   /** Copies {@code managedFields} from another object. */
-  static void keep(ObjectNode object, JsonNode other) {
+  static void copyFrom(ObjectNode object, JsonNode other) {
     var entries = in(other);
     if (!entries.isEmpty()) {
       ApiObject.of(object).editMetadata()

@@ -41,8 +41,8 @@ final class FieldManagers {
    *
    * @param changes returns the changes as seen in a manager's apiVersion
    */
-  Map<FieldManager, FieldSet> contested(FieldManager self, Function<String, Changes> changes) {
-    var contested = new LinkedHashMap<FieldManager, FieldSet>();
+  Map<FieldManager, FieldSet> conflicts(FieldManager self, Function<String, Changes> changes) {
+    var conflicts = new LinkedHashMap<FieldManager, FieldSet>();
     claims.entrySet().stream()
         .filter(entry -> !entry.getKey().equals(self))
         .sorted(Map.Entry.comparingByKey(FieldManager.ORDER))
@@ -50,10 +50,10 @@ final class FieldManagers {
           var claim = entry.getValue();
           var both = claim.fields().intersection(changes.apply(claim.apiVersion()).written());
           if (!both.isEmpty()) {
-            contested.put(entry.getKey(), both);
+            conflicts.put(entry.getKey(), both);
           }
         });
-    return contested;
+    return conflicts;
   }
 
   /** Removes the written and the removed fields from all managers except {@code self}. */
@@ -76,13 +76,13 @@ final class FieldManagers {
             .thenComparing(Map.Entry.comparingByKey(FieldManager.ORDER)))
         .toList();
     var excess = updaters.size() - Limits.UPDATERS_MAX;
-    var olds = new LinkedHashMap<String, FieldManager>();
+    var oldestByVersion = new LinkedHashMap<String, FieldManager>();
     for (var entry : updaters) {
       if (excess <= 0) {
         return;
       }
       var claim = entry.getValue();
-      var first = olds.putIfAbsent(claim.apiVersion(), entry.getKey());
+      var first = oldestByVersion.putIfAbsent(claim.apiVersion(), entry.getKey());
       if (first != null && !first.equals(entry.getKey())) {
         claims.remove(entry.getKey());
         var bucket = new FieldManager(ANCIENT, Operation.UPDATE, claim.apiVersion(), "");
@@ -90,7 +90,7 @@ final class FieldManagers {
         var known = claims.containsKey(bucket) ? bucket : first;
         var older = Optional.ofNullable(claims.remove(known)).map(ManagerFields::fields).orElse(FieldSet.EMPTY);
         claims.put(bucket, claim.with(claim.fields().union(older)));
-        olds.put(claim.apiVersion(), bucket);
+        oldestByVersion.put(claim.apiVersion(), bucket);
         excess--;
       }
     }

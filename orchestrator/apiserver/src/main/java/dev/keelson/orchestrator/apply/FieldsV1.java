@@ -82,8 +82,8 @@ final class FieldsV1 {
       if (!(entry.element() instanceof PathElement.Name name)) {
         return true;
       }
-      var there = fields.get(name.encoded());
-      if (there != null && (entry.member() || mayOverlap(there, entry.below()))) {
+      var child = fields.get(name.encoded());
+      if (child != null && (entry.member() || mayOverlap(child, entry.below()))) {
         return true;
       }
     }
@@ -93,9 +93,9 @@ final class FieldsV1 {
   /** True only if the encoded fields have every path of the set. */
   static boolean containsAll(JsonNode fields, FieldSet set) {
     for (var entry : set.entries()) {
-      var there = fields.path(entry.element().encoded());
-      if (!there.isObject() || (entry.member() && !there.isEmpty() && !there.has(SELF))
-          || !containsAll(there, entry.below())) {
+      var child = fields.path(entry.element().encoded());
+      if (!child.isObject() || (entry.member() && !child.isEmpty() && !child.has(SELF))
+          || !containsAll(child, entry.below())) {
         return false;
       }
     }

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.apply.fieldpath.FieldSet;
 import dev.keelson.orchestrator.apply.typed.Comparison;
 import dev.keelson.orchestrator.apply.typed.Extraction;
-import dev.keelson.orchestrator.apply.typed.Typing;
+import dev.keelson.orchestrator.apply.typed.TypeValidation;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.value.Trees;
@@ -37,7 +37,7 @@ final class LastApplied {
     }
     return read(live)
         .filter(applied -> ApiObject.of(applied).apiVersion().equals(writer.apiVersion()))
-        .filter(applied -> Typing.errors(applied, shape).isEmpty())
+        .filter(applied -> TypeValidation.errors(applied, shape).isEmpty())
         .map(applied -> conflicts.fields().difference(unchanged(applied, live, shape)).isEmpty())
         .orElse(false);
   }

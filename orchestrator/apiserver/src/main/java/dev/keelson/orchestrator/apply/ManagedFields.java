@@ -38,20 +38,20 @@ public final class ManagedFields {
    */
   public void update(Optional<ObjectNode> old, ObjectNode object, StructShape shape, Writer writer) {
     var before = old.orElse(EMPTY);
-    var own = Entries.in(object);
+    var newEntries = Entries.in(object);
     Entries.remove(object);
     var changes = Comparison.of(before, object, shape).without(writer.ignored());
     var changed = !changes.removed().isEmpty() || !changes.written().difference(UnmanagedFields.META).isEmpty();
-    if (isUntouched(own.json(), Entries.in(before).json(), writer)) {
+    if (isUntouched(newEntries.json(), Entries.in(before).json(), writer)) {
       if (!changed) {
-        Entries.keep(object, before);
+        Entries.copyFrom(object, before);
         return;
       }
       if (PartialUpdate.apply(object, Entries.in(before), changes, writer, now())) {
         return;
       }
     }
-    var managers = managers(own, Entries.in(before), writer);
+    var managers = managers(newEntries, Entries.in(before), writer);
     if (!managers.isEmpty() || old.isEmpty()) {
       // An existing object without managedFields stays untracked until its first apply.
       new Update(managers, now()).update(new VersionedChanges(changes, before, object, writer)::inOrOwn, writer);
@@ -76,23 +76,23 @@ public final class ManagedFields {
     return new Apply(old.orElse(EMPTY), desired, shape, writer, now()).apply(force, release);
   }
 
-  private static boolean isUntouched(JsonNode own, JsonNode olds, Writer writer) {
-    return own.isMissingNode() || !writer.subresource().isEmpty() || Trees.same(own, olds);
+  private static boolean isUntouched(JsonNode newEntries, JsonNode oldEntries, Writer writer) {
+    return newEntries.isMissingNode() || !writer.subresource().isEmpty() || Trees.same(newEntries, oldEntries);
   }
 
   /** Prefers the request's managedFields if they are valid, because clients may edit them; else the old ones. */
   private static FieldManagers managers(
-      ListView<ManagedFieldsEntry> own, List<ManagedFieldsEntry> olds, Writer writer) {
+      ListView<ManagedFieldsEntry> newEntries, List<ManagedFieldsEntry> oldEntries, Writer writer) {
     if (writer.subresource().isEmpty()) {
-      if (Entries.isReset(own)) {
+      if (Entries.isReset(newEntries)) {
         return new FieldManagers();
       }
-      var edited = Entries.decode(own);
+      var edited = Entries.decode(newEntries);
       if (edited.isPresent() && !edited.get().isEmpty()) {
         return edited.get();
       }
     }
-    return Entries.decode(olds).orElseGet(FieldManagers::new);
+    return Entries.decode(oldEntries).orElseGet(FieldManagers::new);
   }
 
   private String now() {

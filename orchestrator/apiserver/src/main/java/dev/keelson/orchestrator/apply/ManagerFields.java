@@ -9,7 +9,7 @@ import dev.keelson.orchestrator.apply.fieldpath.FieldSet;
  * @param time the time of the last change in RFC 3339; empty when unknown
  */
 record ManagerFields(String apiVersion, String time, FieldSet fields) {
-  ManagerFields with(FieldSet nowFields) {
-    return new ManagerFields(apiVersion, time, nowFields);
+  ManagerFields with(FieldSet newFields) {
+    return new ManagerFields(apiVersion, time, newFields);
   }
 }

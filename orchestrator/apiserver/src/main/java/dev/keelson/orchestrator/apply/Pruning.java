@@ -36,11 +36,11 @@ final class Pruning {
     }
 
     private static FieldSet fieldsOf(ObjectNode object, StructShape shape) {
-      return Pruning.named(Extraction.of(object, shape), FieldType.of(shape));
+      return Pruning.withNamedParents(Extraction.of(object, shape), FieldType.of(shape));
     }
 
-    FieldSet named(FieldSet set) {
-      return Pruning.named(set, FieldType.of(shape));
+    FieldSet withNamedParents(FieldSet set) {
+      return Pruning.withNamedParents(set, FieldType.of(shape));
     }
 
     ObjectNode without(FieldSet fields) {
@@ -72,15 +72,15 @@ final class Pruning {
   /** Removes the applier's former fields, in the version it used then, and restores those that any manager owns. */
   private ObjectNode pruned(ManagerFields last, FieldManagers managers) {
     var former = version(last.apiVersion());
-    var before = former.named(last.fields());
+    var before = former.withNamedParents(last.fields());
     var owned = ownedByVersion(managers);
     var wanted = former.fieldsOf(former.without(before))
-        .union(former.named(owned.getOrDefault(former.apiVersion(), FieldSet.EMPTY)));
+        .union(former.withNamedParents(owned.getOrDefault(former.apiVersion(), FieldSet.EMPTY)));
     for (var claim : owned.entrySet()) {
       if (!claim.getKey().equals(former.apiVersion())) {
         var other = version(claim.getKey());
-        var there = fieldsIn(other, former.only(wanted)).union(other.named(claim.getValue()));
-        wanted = wanted.union(fieldsIn(former, other.only(there)));
+        var otherFields = fieldsIn(other, former.only(wanted)).union(other.withNamedParents(claim.getValue()));
+        wanted = wanted.union(fieldsIn(former, other.only(otherFields)));
       }
     }
     var dangling = former.present().difference(former.fieldsOf(former.only(wanted))).intersection(before);
@@ -89,8 +89,8 @@ final class Pruning {
     }
     // Converting the result back would lose the fields that the former version lacks.
     var converted = conversion.convert(List.of(former.merged(), former.without(dangling)), own.apiVersion());
-    var gone = own.fieldsOf(converted.getFirst()).difference(own.fieldsOf(converted.getLast()));
-    return own.without(gone.difference(own.named(owned.getOrDefault(own.apiVersion(), FieldSet.EMPTY))));
+    var removed = own.fieldsOf(converted.getFirst()).difference(own.fieldsOf(converted.getLast()));
+    return own.without(removed.difference(own.withNamedParents(owned.getOrDefault(own.apiVersion(), FieldSet.EMPTY))));
   }
 
   private Map<String, FieldSet> ownedByVersion(FieldManagers managers) {
@@ -117,12 +117,12 @@ final class Pruning {
   }
 
   /** Adds a member for each field that has members below it: a struct is removed when all its fields are removed. */
-  private static FieldSet named(FieldSet set, FieldType type) {
+  private static FieldSet withNamedParents(FieldSet set, FieldType type) {
     var entries = new ArrayList<Entry>(set.entries().size());
     for (var entry : set.entries()) {
       var named = entry.element() instanceof PathElement.Name(var name)
-          ? entry.with(entry.member() || type.names(name), named(entry.below(), type.member(name)))
-          : entry.with(entry.member(), named(entry.below(), type.item()));
+          ? entry.with(entry.member() || type.hasField(name), withNamedParents(entry.below(), type.member(name)))
+          : entry.with(entry.member(), withNamedParents(entry.below(), type.item()));
       entries.add(named);
     }
     return FieldSet.of(entries);

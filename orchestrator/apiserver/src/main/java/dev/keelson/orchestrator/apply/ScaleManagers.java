@@ -41,14 +41,14 @@ public final class ScaleManagers {
    * counts as another manager.
    */
   public void toObject(JsonNode scale, ObjectNode object) {
-    var ofScale = of(scale);
+    var scaleManagers = of(scale);
     var managers = of(object);
     Map.copyOf(managers.claims()).forEach((manager, claim) -> {
-      if (ofScale.of(manager).isEmpty()) {
+      if (scaleManagers.of(manager).isEmpty()) {
         managers.put(manager, claim.with(claim.fields().difference(inObject)));
       }
     });
-    ofScale.claims().forEach((manager, claim) -> {
+    scaleManagers.claims().forEach((manager, claim) -> {
       if (has(claim, IN_SCALE)) {
         managers.claims().putIfAbsent(in(apiVersion, manager), new ManagerFields(apiVersion, "", inObject));
       }

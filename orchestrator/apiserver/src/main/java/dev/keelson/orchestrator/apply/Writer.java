@@ -14,10 +14,10 @@ import dev.keelson.orchestrator.apply.fieldpath.FieldSet;
  */
 public record Writer(String name, String apiVersion, String subresource, FieldSet ignored, Conversion conversion) {
   /** The manager if the client has no name (apimachinery's buildManagerInfo). */
-  private static final String NAMELESS = "unknown";
+  private static final String UNKNOWN_MANAGER = "unknown";
 
   public Writer {
-    name = name.isEmpty() ? NAMELESS : name;
+    name = name.isEmpty() ? UNKNOWN_MANAGER : name;
   }
 
   public Writer(String name, String apiVersion, String subresource, FieldSet ignored) {

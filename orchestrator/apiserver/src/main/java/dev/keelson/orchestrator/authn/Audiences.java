@@ -8,16 +8,16 @@ import java.util.List;
 public final class Audiences {
   private Audiences() {}
 
-  /** Returns the intersection, in the order of {@code asking}. */
-  static List<String> common(List<String> asking, List<String> meant) {
-    return asking.stream().filter(meant::contains).distinct().toList();
+  /** Returns the intersection, in the order of {@code accepted}. */
+  static List<String> common(List<String> accepted, List<String> inToken) {
+    return accepted.stream().filter(inToken::contains).distinct().toList();
   }
 
-  public static List<String> commonOrRefuse(List<String> asking, List<String> meant) {
-    var common = common(asking, meant);
+  public static List<String> commonOrRefuse(List<String> accepted, List<String> inToken) {
+    var common = common(accepted, inToken);
     if (common.isEmpty()) {
       throw new BadCredentials(
-          "token audiences %s is invalid for the target audiences %s".formatted(quoted(meant), quoted(asking)));
+          "token audiences %s is invalid for the target audiences %s".formatted(quoted(inToken), quoted(accepted)));
     }
     return common;
   }

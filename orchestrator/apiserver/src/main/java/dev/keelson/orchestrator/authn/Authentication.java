@@ -19,7 +19,7 @@ public final class Authentication {
 
   private final FrontProxyUsers proxied;
   private final ClientCertificates certificates;
-  private final Tokens tokens;
+  private final TokenChain tokens;
   private final List<String> apiAudiences;
   private final Predicate<String> anonymousPaths;
 
@@ -29,7 +29,7 @@ public final class Authentication {
    * @param apiAudiences accepted audiences of tokens ({@code --api-audiences}; by default the issuers)
    * @param anonymousPaths matches the paths that need no credentials
    */
-  public Authentication(FrontProxyUsers proxied, ClientCertificates certificates, Tokens tokens,
+  public Authentication(FrontProxyUsers proxied, ClientCertificates certificates, TokenChain tokens,
       List<String> apiAudiences, Predicate<String> anonymousPaths) {
     this.proxied = proxied;
     this.certificates = certificates;
@@ -47,13 +47,13 @@ public final class Authentication {
   public User authenticate(HttpCall call) {
     var byProxy = proxied.authenticate(call);
     if (byProxy.isPresent()) {
-      return byProxy.get().and(Names.AUTHENTICATED);
+      return byProxy.get().withGroup(Names.AUTHENTICATED);
     }
     boolean badCertificate = false;
     try {
       var byCertificate = certificates.authenticate(call.clientCertificates());
       if (byCertificate.isPresent()) {
-        return byCertificate.get().and(Names.AUTHENTICATED);
+        return byCertificate.get().withGroup(Names.AUTHENTICATED);
       }
     } catch (BadCredentials bad) {
       badCertificate = true;
@@ -83,7 +83,7 @@ public final class Authentication {
 
   private Optional<User> byCertificate(Credential credential) {
     try {
-      return certificates.authenticate(credential.chain()).map(user -> user.and(Names.AUTHENTICATED));
+      return certificates.authenticate(credential.chain()).map(user -> user.withGroup(Names.AUTHENTICATED));
     } catch (BadCredentials untrusted) {
       return Optional.empty();
     }

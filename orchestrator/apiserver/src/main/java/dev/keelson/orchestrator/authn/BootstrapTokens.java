@@ -38,11 +38,11 @@ public final class BootstrapTokens implements TokenAuthenticator {
     }
     var id = parts.group(1);
     return objects.find("secrets", "kube-system", "bootstrap-token-" + id).map(Secret::of)
-        .filter(secret -> isGood(secret, id, parts.group(2)))
+        .filter(secret -> isValid(secret, id, parts.group(2)))
         .map(secret -> new TokenUser(user(secret, id), Audiences.commonOrRefuse(audiences, apiAudiences)));
   }
 
-  private boolean isGood(Secret secret, String id, String password) {
+  private boolean isValid(Secret secret, String id, String password) {
     return secret.type().equals("bootstrap.kubernetes.io/token")
         && !secret.isDeleting()
         && MessageDigest.isEqual(SecretData.of(secret, "token-secret"), password.getBytes(StandardCharsets.US_ASCII))

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 record Claims(Map<?, ?> fields) {
   static final String KUBERNETES = "kubernetes.io";
 
-  record Named(String name, String uid) {}
+  record Reference(String name, String uid) {}
 
   static Claims of(@Nullable Object claim) {
     return new Claims(claim instanceof Map<?, ?> fields ? fields : Map.of());
@@ -19,11 +19,11 @@ record Claims(Map<?, ?> fields) {
     return fields.get(name) instanceof String text ? text : "";
   }
 
-  Optional<Named> named(String name) {
+  Optional<Reference> named(String name) {
     if (!(fields.get(name) instanceof Map<?, ?> reference)) {
       return Optional.empty();
     }
     var claims = new Claims(reference);
-    return Optional.of(new Named(claims.text("name"), claims.text("uid")));
+    return Optional.of(new Reference(claims.text("name"), claims.text("uid")));
   }
 }

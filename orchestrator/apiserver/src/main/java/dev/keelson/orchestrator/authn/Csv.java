@@ -55,7 +55,7 @@ final class Csv {
     var fields = new ArrayList<String>();
     do {
       skipBlanks();
-      fields.add(is('"') ? quoted() : bare());
+      fields.add(isAt('"') ? readQuoted() : readUnquoted());
       skipBlanks();
     } while (skip(','));
     if (at < text.length() && !skip('\n')) {
@@ -64,10 +64,10 @@ final class Csv {
     return fields;
   }
 
-  private String bare() throws IOException {
+  private String readUnquoted() throws IOException {
     int from = at;
-    while (at < text.length() && !is(',') && !is('\n')) {
-      if (is('"')) {
+    while (at < text.length() && !isAt(',') && !isAt('\n')) {
+      if (isAt('"')) {
         throw file.error(line, "bare \" in non-quoted-field" + separatorHint(at - 1));
       }
       at++;
@@ -83,7 +83,7 @@ final class Csv {
     return ";\t".indexOf(text.charAt(position)) < 0 ? "" : "; separate columns with commas, not semicolons or tabs";
   }
 
-  private String quoted() throws IOException {
+  private String readQuoted() throws IOException {
     var field = new StringBuilder();
     at++;
     while (at < text.length()) {
@@ -99,18 +99,18 @@ final class Csv {
   }
 
   private void skipBlanks() {
-    while (at < text.length() && !is('\n') && Typography.isBlank(text.charAt(at))) {
+    while (at < text.length() && !isAt('\n') && Typography.isBlank(text.charAt(at))) {
       at++;
     }
   }
 
-  private boolean is(char wanted) {
+  private boolean isAt(char wanted) {
     return at < text.length() && text.charAt(at) == wanted;
   }
 
   private boolean skip(char wanted) {
-    boolean is = is(wanted);
-    at += is ? 1 : 0;
-    return is;
+    boolean matched = isAt(wanted);
+    at += matched ? 1 : 0;
+    return matched;
   }
 }

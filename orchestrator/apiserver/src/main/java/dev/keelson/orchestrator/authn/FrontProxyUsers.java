@@ -24,16 +24,16 @@ public final class FrontProxyUsers {
   /** Returns the user in the headers; empty if there is none or the sender is not a trusted proxy. */
   Optional<User> authenticate(HttpCall call) {
     // Check the header first: most requests lack it, and verifying their certificates here would be wasted.
-    return first(call, headers.users()).filter(_ -> isOfProxy(call))
+    return first(call, headers.users()).filter(_ -> isFromProxy(call))
         .map(name -> new User(name, first(call, headers.uids()).orElse(""), groups(call), extra(call)));
   }
 
   private static Optional<String> first(HttpCall call, List<String> names) {
-    return names.stream().flatMap(header -> Impersonation.texts(call, header).stream().limit(1))
+    return names.stream().flatMap(header -> Impersonation.headerValues(call, header).stream().limit(1))
         .filter(value -> !value.isBlank()).findFirst();
   }
 
-  private boolean isOfProxy(HttpCall call) {
+  private boolean isFromProxy(HttpCall call) {
     try {
       return proxies.authenticate(call.clientCertificates())
           .filter(proxy -> headers.proxies().isEmpty() || headers.proxies().contains(proxy.name())).isPresent();
@@ -43,7 +43,7 @@ public final class FrontProxyUsers {
   }
 
   private List<String> groups(HttpCall call) {
-    return headers.groups().stream().flatMap(header -> Impersonation.texts(call, header).stream())
+    return headers.groups().stream().flatMap(header -> Impersonation.headerValues(call, header).stream())
         .filter(group -> !group.isEmpty()).toList();
   }
 
@@ -53,7 +53,7 @@ public final class FrontProxyUsers {
       var name = header.toLowerCase(Locale.ROOT);
       headers.extraPrefixes().stream().filter(prefix -> name.startsWith(prefix.toLowerCase(Locale.ROOT))).findFirst()
           .ifPresent(prefix -> extra.put(
-              Impersonation.unescaped(name.substring(prefix.length())), Impersonation.texts(call, header)));
+              Impersonation.unescaped(name.substring(prefix.length())), Impersonation.headerValues(call, header)));
     }
     return extra;
   }

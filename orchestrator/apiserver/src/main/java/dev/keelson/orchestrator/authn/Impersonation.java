@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.serving.http.HttpCall;
-import dev.keelson.serving.http.Percent;
+import dev.keelson.serving.http.PercentEncoding;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -42,11 +42,12 @@ public record Impersonation(String name, String uid, List<String> groups, Map<St
     for (var header : call.headerNames()) {
       var name = header.toLowerCase(Locale.ROOT);
       if (name.startsWith(EXTRA)) {
-        extra.put(unescaped(name.substring(EXTRA.length())), texts(call, header));
+        extra.put(unescaped(name.substring(EXTRA.length())), headerValues(call, header));
       }
     }
-    var name = call.header(USER).map(Percent::text).orElse("");
-    var wanted = new Impersonation(name, call.header(UID).map(Percent::text).orElse(""), texts(call, GROUP), extra);
+    var name = call.header(USER).map(PercentEncoding::text).orElse("");
+    var wanted = new Impersonation(name, call.header(UID).map(PercentEncoding::text).orElse(""),
+        headerValues(call, GROUP), extra);
     if (!name.isEmpty()) {
       return Optional.of(wanted);
     }
@@ -57,8 +58,8 @@ public record Impersonation(String name, String uid, List<String> groups, Map<St
   }
 
   /** Decodes a header's values as UTF-8, which is how Go's clients send them. */
-  static List<String> texts(HttpCall call, String header) {
-    return call.headers(header).stream().map(Percent::text).toList();
+  static List<String> headerValues(HttpCall call, String header) {
+    return call.headers(header).stream().map(PercentEncoding::text).toList();
   }
 
   private List<String> parts() {
@@ -87,8 +88,8 @@ public record Impersonation(String name, String uid, List<String> groups, Map<St
         : groups;
     var user = new User(name, uid, own, extra);
     if (name.equals(Names.ANONYMOUS)) {
-      return user.and(Names.UNAUTHENTICATED);
+      return user.withGroup(Names.UNAUTHENTICATED);
     }
-    return user.isIn(Names.UNAUTHENTICATED) ? user : user.and(Names.AUTHENTICATED);
+    return user.isIn(Names.UNAUTHENTICATED) ? user : user.withGroup(Names.AUTHENTICATED);
   }
 }

@@ -26,7 +26,7 @@ public final class IssuerDocuments {
     var algorithms = document.putArray("id_token_signing_alg_values_supported");
     own.stream().map(key -> key.algorithm().getName()).distinct().sorted().forEach(algorithms::add);
     this.configuration = document.toString();
-    this.keys = new JWKSet(own.stream().map(SigningKey::published).toList()).toString(true);
+    this.keys = new JWKSet(own.stream().map(SigningKey::toJwk).toList()).toString(true);
   }
 
   /** Returns the discovery document as JSON. */

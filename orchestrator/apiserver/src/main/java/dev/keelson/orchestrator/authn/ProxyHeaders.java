@@ -19,7 +19,7 @@ public record ProxyHeaders(
   /** The header in which aggregated servers get the UID. */
   public static final String UID = "X-Remote-Uid";
 
-  public static final ProxyHeaders USUAL = new ProxyHeaders(List.of(FrontProxy.NAME), List.of("X-Remote-User"),
+  public static final ProxyHeaders DEFAULT = new ProxyHeaders(List.of(FrontProxy.NAME), List.of("X-Remote-User"),
       List.of(), List.of("X-Remote-Group"), List.of("X-Remote-Extra-"));
 
   public ProxyHeaders {
@@ -31,14 +31,14 @@ public record ProxyHeaders(
   }
 
   /** Returns a copy that also allows the given proxy name. */
-  public ProxyHeaders and(String proxy) {
+  public ProxyHeaders withProxy(String proxy) {
     return proxies.isEmpty() || proxies.contains(proxy) ? this
         : new ProxyHeaders(Stream.concat(proxies.stream(), Stream.of(proxy)).toList(), users, uids, groups,
             extraPrefixes);
   }
 
   /** Whether this is a configured or standard identity header, which must not be forwarded from a client. */
-  public boolean include(String header) {
+  public boolean isIdentityHeader(String header) {
     var name = header.toLowerCase(Locale.ROOT);
     return name.startsWith("x-remote-")
         || Stream.of(users, uids, groups).flatMap(List::stream).anyMatch(name::equalsIgnoreCase)

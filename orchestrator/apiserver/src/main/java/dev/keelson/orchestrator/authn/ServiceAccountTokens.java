@@ -43,26 +43,28 @@ public final class ServiceAccountTokens implements TokenAuthenticator {
   private TokenUser user(JWTClaimsSet claims, List<String> audiences) {
     checkTime(claims, clock.instant());
     var common = Audiences.commonOrRefuse(audiences, claims.getAudience());
-    var own = Claims.of(claims.getClaim(Claims.KUBERNETES));
-    var account = own.named("serviceaccount").orElseThrow(() -> new BadCredentials("no service account in the token"));
-    var namespace = own.text("namespace");
-    boundObjects.check(new BoundObjectCheck.Named(
+    var kubernetesClaims = Claims.of(claims.getClaim(Claims.KUBERNETES));
+    var account = kubernetesClaims.named("serviceaccount")
+        .orElseThrow(() -> new BadCredentials("no service account in the token"));
+    var namespace = kubernetesClaims.text("namespace");
+    boundObjects.check(new BoundObjectCheck.BoundObject(
         "serviceaccounts", "service account", namespace, account.name(), account.uid()));
     var extra = new LinkedHashMap<String, List<String>>();
     if (claims.getJWTID() != null) {
       extra.put(Names.CREDENTIAL_ID, List.of("JTI=" + claims.getJWTID()));
     }
-    own.named("secret").ifPresent(secret ->
-        boundObjects.check(new BoundObjectCheck.Named("secrets", "secret", namespace, secret.name(), secret.uid())));
-    own.named("pod").ifPresent(pod -> {
-      boundObjects.check(new BoundObjectCheck.Named("pods", "pod", namespace, pod.name(), pod.uid()));
+    kubernetesClaims.named("secret").ifPresent(secret ->
+        boundObjects.check(new BoundObjectCheck.BoundObject("secrets", "secret", namespace, secret.name(),
+            secret.uid())));
+    kubernetesClaims.named("pod").ifPresent(pod -> {
+      boundObjects.check(new BoundObjectCheck.BoundObject("pods", "pod", namespace, pod.name(), pod.uid()));
       extra.put(POD_NAME, List.of(pod.name()));
       extra.put(POD_UID, List.of(pod.uid()));
     });
-    own.named("node").ifPresent(node -> {
+    kubernetesClaims.named("node").ifPresent(node -> {
       // for tokens of pods the node is only informative: pods are deleted with their node
-      if (own.named("pod").isEmpty()) {
-        boundObjects.check(new BoundObjectCheck.Named("nodes", "node", "", node.name(), node.uid()));
+      if (kubernetesClaims.named("pod").isEmpty()) {
+        boundObjects.check(new BoundObjectCheck.BoundObject("nodes", "node", "", node.name(), node.uid()));
       }
       extra.put(NODE_NAME, List.of(node.name()));
       extra.put(NODE_UID, List.of(node.uid()));

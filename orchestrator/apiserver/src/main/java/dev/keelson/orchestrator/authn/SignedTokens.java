@@ -21,7 +21,7 @@ final class SignedTokens {
 
   private final List<Key> keys;
   private final List<String> issuers;
-  private final VerifiedCache<JWTClaimsSet> good = new VerifiedCache<>(VerifiedCache.ENTRIES_MAX);
+  private final VerifiedCache<JWTClaimsSet> verified = new VerifiedCache<>(VerifiedCache.ENTRIES_MAX);
 
   SignedTokens(List<PublicKey> keys, List<String> issuers) {
     this.keys = keys.stream().map(SigningKey::of).map(key -> new Key(key, key.verifier())).toList();
@@ -39,7 +39,7 @@ final class SignedTokens {
       return Optional.empty();
     }
     var key = VerifiedCache.key(token.getBytes(StandardCharsets.UTF_8));
-    var known = good.find(key);
+    var known = verified.find(key);
     if (known.isPresent()) {
       return known;
     }
@@ -52,7 +52,7 @@ final class SignedTokens {
       if (!isSigned(parsed)) {
         throw new BadCredentials("invalid signature");
       }
-      good.put(key, claims);
+      verified.put(key, claims);
       return Optional.of(claims);
     } catch (ParseException _) {
       return Optional.empty();
@@ -62,11 +62,11 @@ final class SignedTokens {
   private boolean isSigned(SignedJWT token) {
     var id = token.getHeader().getKeyID();
     return keys.stream()
-        .filter(key -> id == null || !knows(id) || key.of.id().equals(id))
+        .filter(key -> id == null || !hasKeyId(id) || key.of.id().equals(id))
         .anyMatch(key -> isSigned(token, key));
   }
 
-  private boolean knows(String id) {
+  private boolean hasKeyId(String id) {
     return keys.stream().anyMatch(key -> key.of.id().equals(id));
   }
 

@@ -52,7 +52,7 @@ record SigningKey(PublicKey key, String id, JWSAlgorithm algorithm) {
     }
   }
 
-  JWK published() {
+  JWK toJwk() {
     return switch (key) {
       case RSAPublicKey rsa -> new RSAKey.Builder(rsa).keyUse(KeyUse.SIGNATURE).algorithm(algorithm).keyID(id).build();
       case ECPublicKey ec -> new ECKey.Builder(Curve.forECParameterSpec(ec.getParams()), ec)

@@ -45,8 +45,8 @@ public final class StaticTokens implements TokenAuthenticator {
         throw file.error(row.line(), "must have at least 3 columns (token, user name, user uid), found "
             + columns.size() + (otherSeparator ? "; separate them with commas, not semicolons or tabs" : ""));
       }
-      Consumer<String> warn = text -> warnings.accept(file.place(row.line()) + ": " + text);
-      doubt(columns).ifPresent(warn);
+      Consumer<String> warn = text -> warnings.accept(file.location(row.line()) + ": " + text);
+      warningFor(columns).ifPresent(warn);
       var user = new User(columns.get(1), columns.get(2), groups(columns), Map.of());
       // An empty token would match all requests without a token.
       if (!columns.getFirst().isEmpty() && users.put(key(columns.getFirst()), user) != null) {
@@ -59,7 +59,7 @@ public final class StaticTokens implements TokenAuthenticator {
     return new StaticTokens(users, apiAudiences);
   }
 
-  private static Optional<String> doubt(List<String> columns) {
+  private static Optional<String> warningFor(List<String> columns) {
     var token = columns.getFirst();
     if (token.isEmpty()) {
       return Optional.of("the token is empty; the line is ignored");

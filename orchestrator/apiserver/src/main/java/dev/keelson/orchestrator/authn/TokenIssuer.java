@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 /** Issues tokens for service accounts. Thread-safe; an RSA signature takes about 1 ms. */
 public final class TokenIssuer {
   /** A Pod, Secret or Node to which a token is bound, in addition to its account. */
-  public record Bound(String kind, String name, String uid) {}
+  public record BoundObjectRef(String kind, String name, String uid) {}
 
   /**
    * A requested token.
@@ -37,9 +37,10 @@ public final class TokenIssuer {
    * @param lifetime at least {@link Limits#TOKEN_LIFETIME_MIN}
    * @param bounds a pod and its node, a secret, a node, or nothing
    */
-  public record Order(
-      ServiceAccount account, String accountUid, List<String> audiences, Duration lifetime, List<Bound> bounds) {
-    public Order {
+  public record TokenSpec(
+      ServiceAccount account, String accountUid, List<String> audiences, Duration lifetime,
+      List<BoundObjectRef> bounds) {
+    public TokenSpec {
       audiences = List.copyOf(audiences);
       bounds = List.copyOf(bounds);
     }
@@ -85,31 +86,31 @@ public final class TokenIssuer {
   private static JWSSigner signer(PrivateKey key) {
     try {
       return key instanceof ECPrivateKey ec ? new ECDSASigner(ec) : new RSASSASigner(key);
-    } catch (JOSEException unfit) {
-      throw new IllegalArgumentException("key cannot be used to sign tokens: " + unfit.getMessage(), unfit);
+    } catch (JOSEException unusable) {
+      throw new IllegalArgumentException("key cannot be used to sign tokens: " + unusable.getMessage(), unusable);
     }
   }
 
   /** Returns the requested audiences, or the API server's if none are requested. */
-  public List<String> audiences(List<String> asked) {
-    return asked.isEmpty() ? apiAudiences : asked;
+  public List<String> audiences(List<String> requested) {
+    return requested.isEmpty() ? apiAudiences : requested;
   }
 
   /** Issues a token that expires. Without audiences it is for the API server. */
-  public Issued issue(Order order) {
+  public Issued issue(TokenSpec order) {
     var now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
     var audiences = audiences(order.audiences());
     var expiration = now.plus(order.lifetime());
     boolean extended = order.lifetime().equals(Limits.PROJECTED_LIFETIME) && apiAudiences.containsAll(audiences)
         && order.bounds().stream().anyMatch(bound -> bound.kind().equals("Pod"));
-    var own = new TreeMap<String, Object>();
-    own.put("namespace", order.account().namespace());
+    var kubernetesClaims = new TreeMap<String, Object>();
+    kubernetesClaims.put("namespace", order.account().namespace());
     for (var bound : order.bounds()) {
-      own.put(bound.kind().toLowerCase(Locale.ROOT), reference(bound.name(), bound.uid()));
+      kubernetesClaims.put(bound.kind().toLowerCase(Locale.ROOT), reference(bound.name(), bound.uid()));
     }
-    own.put("serviceaccount", reference(order.account().name(), order.accountUid()));
+    kubernetesClaims.put("serviceaccount", reference(order.account().name(), order.accountUid()));
     if (extended) {
-      own.put("warnafter", expiration.getEpochSecond());
+      kubernetesClaims.put("warnafter", expiration.getEpochSecond());
     }
     return new Issued(sign(Map.of(
         "aud", audiences,
@@ -117,7 +118,7 @@ public final class TokenIssuer {
         "iat", now.getEpochSecond(),
         "iss", issuer,
         "jti", ids.get(),
-        Claims.KUBERNETES, own,
+        Claims.KUBERNETES, kubernetesClaims,
         "nbf", now.getEpochSecond(),
         "sub", order.account().user())), expiration);
   }
@@ -125,11 +126,11 @@ public final class TokenIssuer {
   /** Issues the token of a Secret, which never expires. */
   public String issueForSecret(ServiceAccount account, String accountUid, String secretName) {
     return sign(Map.of(
-        "iss", SecretTokens.ISSUER,
-        SecretTokens.NAMESPACE, account.namespace(),
-        SecretTokens.SECRET_NAME, secretName,
-        SecretTokens.ACCOUNT_NAME, account.name(),
-        SecretTokens.ACCOUNT_UID, accountUid,
+        "iss", LegacyTokens.ISSUER,
+        LegacyTokens.NAMESPACE, account.namespace(),
+        LegacyTokens.SECRET_NAME, secretName,
+        LegacyTokens.ACCOUNT_NAME, account.name(),
+        LegacyTokens.ACCOUNT_UID, accountUid,
         "sub", account.user()));
   }
 

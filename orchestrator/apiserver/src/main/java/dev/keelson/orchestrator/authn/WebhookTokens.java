@@ -63,8 +63,8 @@ public final class WebhookTokens implements TokenAuthenticator {
     info.path("extra").properties().forEach(each -> extra.put(each.getKey(), texts(each.getValue())));
     var user = new User(info.path("username").asText(), info.path("uid").asText(""), texts(info.path("groups")), extra);
     // A webhook that knows no audiences vouches only for the API server's.
-    var meant = texts(status.path("audiences"));
-    var common = Audiences.common(audiences, meant.isEmpty() ? apiAudiences : meant);
+    var tokenAudiences = texts(status.path("audiences"));
+    var common = Audiences.common(audiences, tokenAudiences.isEmpty() ? apiAudiences : tokenAudiences);
     return common.isEmpty() ? Optional.empty() : Optional.of(new TokenUser(user, common));
   }
 

@@ -75,13 +75,13 @@ public final class Access {
 
   /** Creates the 403 error for a request. The reason may be empty. */
   public static Refusal forbidden(Attributes attributes, String reason) {
-    var why = cannot(attributes) + (reason.isEmpty() ? "" : ": " + reason);
+    var why = denialMessage(attributes) + (reason.isEmpty() ? "" : ": " + reason);
     return attributes.isResource()
         ? Refusals.forbidden(attributes.group(), attributes.resource(), attributes.name(), why)
         : new Refusal(Reason.FORBIDDEN, "forbidden: " + why, Details.NONE);
   }
 
-  private static String cannot(Attributes attributes) {
+  private static String denialMessage(Attributes attributes) {
     var user = "User " + GoQuote.quote(attributes.user().name()) + " cannot " + attributes.verb();
     if (!attributes.isResource()) {
       return user + " path " + GoQuote.quote(attributes.path());

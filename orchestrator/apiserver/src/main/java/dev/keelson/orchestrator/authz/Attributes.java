@@ -32,8 +32,8 @@ public record Attributes(
     String path,
     Map<String, String> selected) {
   private static final Set<String> POD_STREAMS = Set.of("exec", "attach", "portforward");
-  private static final Set<String> SELECTING = Set.of("list", "watch");
-  private static final Pattern SELECTED = Pattern.compile("([^=!]+)==?([^=!/%]+)");
+  private static final Set<String> SELECTOR_VERBS = Set.of("list", "watch");
+  private static final Pattern EQUALITY_TERM = Pattern.compile("([^=!]+)==?([^=!/%]+)");
 
   public Attributes {
     selected = Map.copyOf(selected);
@@ -54,19 +54,19 @@ public record Attributes(
    */
   public static Attributes of(User user, RequestInfo request, String fieldSelector) {
     var attributes = of(user, request);
-    if (!SELECTING.contains(attributes.verb)) {
-      return attributes.verb.equals("deletecollection") ? attributes.selecting(selected(fieldSelector)) : attributes;
+    if (!SELECTOR_VERBS.contains(attributes.verb)) {
+      return attributes.verb.equals("deletecollection") ? attributes.withSelected(selected(fieldSelector)) : attributes;
     }
     var selected = selected(fieldSelector);
     var name = attributes.name.isEmpty() ? selected.getOrDefault("metadata.name", "") : attributes.name;
-    return attributes.named(name).selecting(selected);
+    return attributes.withName(name).withSelected(selected);
   }
 
   /** Returns the equality terms of a field selector. Ignores other terms; a malformed selector is rejected later. */
   public static Map<String, String> selected(String fieldSelector) {
     var selected = new HashMap<String, String>();
     for (var term : fieldSelector.split(",", -1)) {
-      var found = SELECTED.matcher(term);
+      var found = EQUALITY_TERM.matcher(term);
       if (found.matches()) {
         selected.putIfAbsent(found.group(1), found.group(2));
       }
@@ -74,17 +74,17 @@ public record Attributes(
     return selected;
   }
 
-  private Attributes named(String known) {
+  private Attributes withName(String known) {
     return new Attributes(user, verb, group, version, resource, subresource, namespace, known, path, selected);
   }
 
   /** Returns a copy with the given required field values. */
-  public Attributes selecting(Map<String, String> fields) {
+  public Attributes withSelected(Map<String, String> fields) {
     return new Attributes(user, verb, group, version, resource, subresource, namespace, name, path, fields);
   }
 
   /** Returns a copy with the verb create, for an update that turns out to create the object. */
-  public Attributes creating() {
+  public Attributes asCreate() {
     return new Attributes(user, "create", group, version, resource, subresource, namespace, name, path, Map.of());
   }
 
@@ -93,7 +93,7 @@ public record Attributes(
     boolean opensStream = verb.equals("get") && group.isEmpty() && resource.equals("pods")
         && POD_STREAMS.contains(subresource);
     return opensStream && release.has(Feature.AUTHORIZE_POD_WEBSOCKET_UPGRADE_CREATE_PERMISSION)
-        ? Optional.of(creating()) : Optional.empty();
+        ? Optional.of(asCreate()) : Optional.empty();
   }
 
   Attributes withVerb(String other) {

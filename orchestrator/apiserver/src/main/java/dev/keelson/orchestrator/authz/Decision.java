@@ -8,7 +8,7 @@ package dev.keelson.orchestrator.authz;
  * @param error why the authorizer could not evaluate the request; usually empty
  */
 public record Decision(boolean isAllowed, boolean isDenied, String reason, String error) {
-  private static final Decision SILENT = noOpinion("");
+  private static final Decision NO_OPINION = noOpinion("");
 
   public static Decision allow(String reason) {
     return new Decision(true, false, reason, "");
@@ -19,7 +19,7 @@ public record Decision(boolean isAllowed, boolean isDenied, String reason, Strin
   }
 
   public static Decision noOpinion() {
-    return SILENT;
+    return NO_OPINION;
   }
 
   public static Decision noOpinion(String reason) {

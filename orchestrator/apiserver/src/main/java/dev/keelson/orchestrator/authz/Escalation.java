@@ -45,7 +45,7 @@ public final class Escalation {
     if (role.hasAggregationRule()) {
       requireEverything(user, kind, namespace, name);
     }
-    requireHeld(user, kind, namespace, name, Rule.all(role));
+    requireHeld(user, kind, namespace, name, Rule.allOf(role));
   }
 
   /**

@@ -16,26 +16,26 @@ record Grantee(boolean group, String name) {
   }
 
   /** Converts a subject; empty for an unknown kind. Service accounts default to the binding's namespace. */
-  static Optional<Grantee> of(Subject subject, String here) {
+  static Optional<Grantee> of(Subject subject, String bindingNamespace) {
     var name = subject.name();
     return switch (subject.kind()) {
       case "User" -> Optional.of(user(name));
       case "Group" -> Optional.of(group(name));
       case "ServiceAccount" ->
-          Optional.of(user(new ServiceAccount(namespace(subject, here), name).user()));
+          Optional.of(user(new ServiceAccount(namespace(subject, bindingNamespace), name).user()));
       default -> Optional.empty();
     };
   }
 
-  private static String namespace(Subject subject, String here) {
+  private static String namespace(Subject subject, String bindingNamespace) {
     var own = subject.namespace();
-    return own.isEmpty() ? here : own;
+    return own.isEmpty() ? bindingNamespace : own;
   }
 
-  static String text(Subject subject, String here) {
+  static String text(Subject subject, String bindingNamespace) {
     var kind = subject.kind();
     var name = subject.name();
     return kind + " " + GoQuote.quote(
-        kind.equals("ServiceAccount") ? name + "/" + namespace(subject, here) : name);
+        kind.equals("ServiceAccount") ? name + "/" + namespace(subject, bindingNamespace) : name);
   }
 }

@@ -24,12 +24,12 @@ record PolicyLine(
       Set.of("user", "group", "readonly", "namespace", "resource", "apiGroup", "nonResourcePath");
   private static final Set<String> V0_FIELDS =
       Set.of("apiVersion", "kind", "user", "group", "readonly", "namespace", "resource");
-  private static final Set<String> READING = Set.of("get", "list", "watch");
+  private static final Set<String> READ_VERBS = Set.of("get", "list", "watch");
 
   /** Parses a line, or throws IllegalArgumentException. Unknown fields are ignored, with a warning. */
   static PolicyLine of(JsonNode line, Consumer<String> warnings) {
     if (!line.isObject()) {
-      throw new IllegalArgumentException("not a policy; " + PolicyFile.FORM);
+      throw new IllegalArgumentException("not a policy; " + AbacAuthorizer.FORMAT_HINT);
     }
     return switch (line.path("apiVersion").asText("")) {
       case V1BETA1 -> {
@@ -97,23 +97,23 @@ record PolicyLine(
   }
 
   boolean allows(Attributes wanted) {
-    if (!isFor(wanted.user()) || (readOnly && !READING.contains(wanted.verb()))) {
+    if (!isFor(wanted.user()) || (readOnly && !READ_VERBS.contains(wanted.verb()))) {
       return false;
     }
     return wanted.isResource()
-        ? is(namespace, wanted.namespace()) && is(resource, wanted.resource()) && is(apiGroup, wanted.group())
-        : is(path, wanted.path())
+        ? matches(namespace, wanted.namespace()) && matches(resource, wanted.resource())
+        && matches(apiGroup, wanted.group()) : matches(path, wanted.path())
             || (path.endsWith(ALL) && wanted.path().startsWith(path.substring(0, path.length() - 1)));
   }
 
-  private static boolean is(String mine, String wanted) {
-    return mine.equals(ALL) || mine.equals(wanted);
+  private static boolean matches(String pattern, String wanted) {
+    return pattern.equals(ALL) || pattern.equals(wanted);
   }
 
   /** Converts the line to RBAC rules, for a SelfSubjectRulesReview. */
   List<Rule> rules(String inNamespace) {
     var verbs = readOnly ? List.of("get", "list", "watch") : List.of(ALL);
-    var onResources = resource.isEmpty() || !is(namespace, inNamespace) ? List.<Rule>of()
+    var onResources = resource.isEmpty() || !matches(namespace, inNamespace) ? List.<Rule>of()
         : List.of(new Rule(verbs, List.of(apiGroup), List.of(resource), List.of(), List.of()));
     return path.isEmpty() ? onResources
         : Stream.concat(

@@ -38,26 +38,26 @@ public final class RbacAuthorizer implements Authorizer {
     return new UserRules(rules, missing.isEmpty() ? "" : problem(missing));
   }
 
-  /** Visits the rules of a user until {@code enough} returns true. Returns false if it never does. */
-  private boolean visit(User user, String namespace, BiPredicate<Grant, List<Rule>> enough) {
-    return visitAll("", user, enough) || (!namespace.isEmpty() && visitAll(namespace, user, enough));
+  /** Visits the rules of a user until {@code stopWhen} returns true. Returns false if it never does. */
+  private boolean visit(User user, String namespace, BiPredicate<Grant, List<Rule>> stopWhen) {
+    return visitAll("", user, stopWhen) || (!namespace.isEmpty() && visitAll(namespace, user, stopWhen));
   }
 
-  private boolean visitAll(String namespace, User user, BiPredicate<Grant, List<Rule>> enough) {
-    if (visitOne(namespace, Grantee.user(user.name()), enough)) {
+  private boolean visitAll(String namespace, User user, BiPredicate<Grant, List<Rule>> stopWhen) {
+    if (visitOne(namespace, Grantee.user(user.name()), stopWhen)) {
       return true;
     }
     for (var group : user.groups()) {
-      if (visitOne(namespace, Grantee.group(group), enough)) {
+      if (visitOne(namespace, Grantee.group(group), stopWhen)) {
         return true;
       }
     }
     return false;
   }
 
-  private boolean visitOne(String namespace, Grantee subject, BiPredicate<Grant, List<Rule>> enough) {
+  private boolean visitOne(String namespace, Grantee subject, BiPredicate<Grant, List<Rule>> stopWhen) {
     for (var grant : index.grants(namespace, subject)) {
-      if (enough.test(grant, index.rules(grant.role()).orElse(List.of()))) {
+      if (stopWhen.test(grant, index.rules(grant.role()).orElse(List.of()))) {
         return true;
       }
     }

@@ -32,16 +32,17 @@ public final class RbacIndex {
     if (kind.isBinding()) {
       var binding = RoleBinding.of(object.json());
       bind(key(object), object.namespace(),
-          Optional.ofNullable(known(kind).put(key(object), binding)), Optional.of(binding));
+          Optional.ofNullable(bindingsOf(kind).put(key(object), binding)), Optional.of(binding));
     } else {
-      roles.put(role(kind, object), Rule.all(ClusterRole.of(object.json())));
+      roles.put(role(kind, object), Rule.allOf(ClusterRole.of(object.json())));
     }
   }
 
   /** Removes a role or binding, identified by its namespace and name. */
   public void remove(RbacKind kind, ApiObject object) {
     if (kind.isBinding()) {
-      bind(key(object), object.namespace(), Optional.ofNullable(known(kind).remove(key(object))), Optional.empty());
+      bind(key(object), object.namespace(), Optional.ofNullable(bindingsOf(kind).remove(key(object))),
+          Optional.empty());
     } else {
       roles.remove(role(kind, object));
     }
@@ -57,27 +58,27 @@ public final class RbacIndex {
     return grants.getOrDefault(namespace, Map.of()).getOrDefault(subject, List.of());
   }
 
-  private Map<String, RoleBinding> known(RbacKind kind) {
+  private Map<String, RoleBinding> bindingsOf(RbacKind kind) {
     return bindings.computeIfAbsent(kind, _ -> new ConcurrentHashMap<>());
   }
 
   private void bind(String key, String namespace, Optional<RoleBinding> before, Optional<RoleBinding> after) {
-    Set<Grantee> concerned = new HashSet<>();
+    Set<Grantee> affected = new HashSet<>();
     var now = new HashMap<Grantee, Grant>();
     before.ifPresent(object ->
-        object.subjects().forEach(subject -> Grantee.of(subject, namespace).ifPresent(concerned::add)));
+        object.subjects().forEach(subject -> Grantee.of(subject, namespace).ifPresent(affected::add)));
     after.ifPresent(object -> object.subjects().forEach(subject -> Grantee.of(subject, namespace)
         .ifPresent(one -> now.putIfAbsent(one, new Grant(key, RoleRef.of(object), reason(object, subject))))));
-    concerned.addAll(now.keySet());
+    affected.addAll(now.keySet());
     var here = grants.computeIfAbsent(namespace, _ -> new ConcurrentHashMap<>());
-    for (var subject : concerned) {
+    for (var subject : affected) {
       var grant = Optional.ofNullable(now.get(subject));
-      here.compute(subject, (_, given) -> with(key, given == null ? List.of() : given, grant));
+      here.compute(subject, (_, given) -> replaceGrant(key, given == null ? List.of() : given, grant));
     }
   }
 
   /** Replaces one binding's grant. Returns null if none remain, which removes the subject from the map. */
-  private static @Nullable List<Grant> with(
+  private static @Nullable List<Grant> replaceGrant(
       String key, List<Grant> given, Optional<Grant> grant) {
     var others = new ArrayList<>(given);
     others.removeIf(one -> one.binding().equals(key));

@@ -27,23 +27,23 @@ public final class Reconciliation {
   private Reconciliation() {}
 
   /** Decides how to update a stored object to match the default policy. */
-  public static Step step(BootstrapPolicy.Item wanted, ApiObject there) {
-    if (there.annotation(RbacObjects.AUTOUPDATE).equals("false")) {
+  public static Step step(BootstrapPolicy.Item wanted, ApiObject stored) {
+    if (stored.annotation(RbacObjects.AUTOUPDATE).equals("false")) {
       return KEEP;
     }
     var object = wanted.object().json();
-    return wanted.kind().isBinding() ? binding(RoleBinding.of(object), RoleBinding.of(there.json()))
-        : role(ClusterRole.of(object), ClusterRole.of(there.json()));
+    return wanted.kind().isBinding() ? binding(RoleBinding.of(object), RoleBinding.of(stored.json()))
+        : role(ClusterRole.of(object), ClusterRole.of(stored.json()));
   }
 
-  private static Step role(ClusterRole wanted, ClusterRole there) {
-    var result = there.copy();
+  private static Step role(ClusterRole wanted, ClusterRole stored) {
+    var result = stored.copy();
     boolean changed = addMetadata(wanted, result);
     if (wanted.hasAggregationRule()) {
       changed |= addAll(wanted.copy().aggregationRule().clusterRoleSelectors(),
           result.editAggregationRule()::editClusterRoleSelectors);
     } else {
-      for (var rule : Coverage.missing(Rule.all(there), Rule.all(wanted))) {
+      for (var rule : Coverage.missing(Rule.allOf(stored), Rule.allOf(wanted))) {
         result.editRules().add(rule.toPolicyRule());
         changed = true;
       }
@@ -51,13 +51,13 @@ public final class Reconciliation {
     return changed ? new Step.Write(result) : KEEP;
   }
 
-  private static Step binding(RoleBinding wanted, RoleBinding there) {
-    if (!RoleRef.of(wanted).equals(RoleRef.of(there))) {
+  private static Step binding(RoleBinding wanted, RoleBinding stored) {
+    if (!RoleRef.of(wanted).equals(RoleRef.of(stored))) {
       var fresh = wanted.copy();
-      addAll(there.copy().subjects(), fresh::editSubjects);
+      addAll(stored.copy().subjects(), fresh::editSubjects);
       return new Step.Replace(fresh);
     }
-    var result = there.copy();
+    var result = stored.copy();
     boolean changed = addMetadata(wanted, result);
     changed |= addAll(wanted.copy().subjects(), result::editSubjects);
     return changed ? new Step.Write(result) : KEEP;

@@ -35,7 +35,7 @@ public record Rule(
     return new Rule(rule.verbs(), rule.apiGroups(), rule.resources(), rule.resourceNames(), rule.nonResourceURLs());
   }
 
-  public static List<Rule> all(ClusterRole role) {
+  public static List<Rule> allOf(ClusterRole role) {
     return role.rules().stream().map(Rule::of).toList();
   }
 
@@ -58,21 +58,21 @@ public record Rule(
 
   /** Avoids concatenating resource and subresource, because this runs dozens of times for each request. */
   private boolean hasResource(String resource, String subresource) {
-    for (var mine : resources) {
-      if (mine.equals(ALL) || isResource(mine, resource, subresource)) {
+    for (var allowed : resources) {
+      if (allowed.equals(ALL) || isResource(allowed, resource, subresource)) {
         return true;
       }
     }
     return false;
   }
 
-  private static boolean isResource(String mine, String resource, String subresource) {
+  private static boolean isResource(String allowed, String resource, String subresource) {
     if (subresource.isEmpty()) {
-      return mine.equals(resource);
+      return allowed.equals(resource);
     }
-    int slash = mine.length() - subresource.length() - 1;
-    return slash > 0 && mine.charAt(slash) == '/' && mine.endsWith(subresource)
-        && ((slash == 1 && mine.charAt(0) == '*') || (slash == resource.length() && mine.startsWith(resource)));
+    int slash = allowed.length() - subresource.length() - 1;
+    return slash > 0 && allowed.charAt(slash) == '/' && allowed.endsWith(subresource)
+        && ((slash == 1 && allowed.charAt(0) == '*') || (slash == resource.length() && allowed.startsWith(resource)));
   }
 
   private boolean allowsUrl(String path) {
@@ -85,8 +85,8 @@ public record Rule(
     return false;
   }
 
-  private static boolean has(List<String> mine, String wanted) {
-    return mine.contains(ALL) || mine.contains(wanted);
+  private static boolean has(List<String> allowed, String wanted) {
+    return allowed.contains(ALL) || allowed.contains(wanted);
   }
 
   /** Formats the rule as Kubernetes does in error messages. */

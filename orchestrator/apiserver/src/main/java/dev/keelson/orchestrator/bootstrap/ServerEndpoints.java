@@ -24,23 +24,23 @@ import java.util.function.UnaryOperator;
  */
 public final class ServerEndpoints {
   /** How often a server announces itself. kube-apiserver's 10 s would send pods to a dead server for up to 25 s. */
-  public static final Duration ROUND = Duration.ofSeconds(4);
+  public static final Duration RENEW_INTERVAL = Duration.ofSeconds(4);
 
   /** A server that has missed two rounds is removed. */
-  private static final Duration LIFE = Duration.ofSeconds(9);
+  private static final Duration TTL = Duration.ofSeconds(9);
 
   /** A few are enough: a conflict means that another server wrote the same, and the next round is soon. */
   private static final int ATTEMPTS_MAX = 3;
 
   private final ClusterObjects objects;
-  private final Presence presence;
+  private final ServerRegistry registry;
   private final String address;
   private final int securePort;
 
   /** @param address the address at which others reach this server */
-  public ServerEndpoints(ClusterObjects objects, Presence presence, String address, int securePort) {
+  public ServerEndpoints(ClusterObjects objects, ServerRegistry registry, String address, int securePort) {
     this.objects = objects;
-    this.presence = presence;
+    this.registry = registry;
     this.address = address;
     this.securePort = securePort;
   }
@@ -53,22 +53,22 @@ public final class ServerEndpoints {
     if (address.startsWith("127.") || address.equals("::1")) {
       return;
     }
-    presence.announce(address, LIFE);
+    registry.announce(address, TTL);
     write();
   }
 
   /** Removes this server from the endpoints. Returns whether it was an endpoint, and another server still is. */
   public boolean leave() {
-    var before = presence.present();
-    presence.withdraw(address);
+    var before = registry.liveAddresses();
+    registry.withdraw(address);
     write();
     return before.contains(address) && before.size() > 1;
   }
 
   private void write() {
     // The servers are read after each object. Otherwise one that has just left could be written back.
-    write(Endpoints.TYPE, endpoints -> endpoints(endpoints, new TreeSet<>(presence.present())));
-    write(EndpointSlice.TYPE, slice -> slice(slice, new TreeSet<>(presence.present())));
+    write(Endpoints.TYPE, endpoints -> endpoints(endpoints, new TreeSet<>(registry.liveAddresses())));
+    write(EndpointSlice.TYPE, slice -> slice(slice, new TreeSet<>(registry.liveAddresses())));
   }
 
   private <T extends ApiObject> void write(ObjectType<T> type, UnaryOperator<T> fill) {
@@ -88,7 +88,7 @@ public final class ServerEndpoints {
   }
 
   private Endpoints endpoints(Endpoints endpoints, SortedSet<String> addresses) {
-    name(endpoints).editLabels().put("endpointslice.kubernetes.io/skip-mirror", "true");
+    setIdentity(endpoints).editLabels().put("endpointslice.kubernetes.io/skip-mirror", "true");
     endpoints.removeSubsets();
     if (!addresses.isEmpty()) {
       endpoints.editSubsets().add(EndpointSubset.empty()
@@ -100,14 +100,14 @@ public final class ServerEndpoints {
 
   private EndpointSlice slice(EndpointSlice slice, SortedSet<String> addresses) {
     slice.setAddressType(AddressType.IPV4);
-    name(slice).editLabels().put("kubernetes.io/service-name", "kubernetes");
+    setIdentity(slice).editLabels().put("kubernetes.io/service-name", "kubernetes");
     slice.setEndpoints(addresses.stream().map(each -> Endpoint.empty().setAddresses(List.of(each))
         .setConditions(EndpointConditions.empty().setReady(true))).toList());
     // The ports of both groups have the same fields, and their views have the same name.
     return slice.setPorts(List.of(dev.keelson.orchestrator.types.discovery.v1.EndpointPort.of(port().json())));
   }
 
-  private static ObjectMeta name(ApiObject object) {
+  private static ObjectMeta setIdentity(ApiObject object) {
     return object.editMetadata().setName("kubernetes").setNamespace("default");
   }
 

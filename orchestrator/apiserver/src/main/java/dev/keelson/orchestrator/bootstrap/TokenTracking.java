@@ -43,7 +43,7 @@ public final class TokenTracking {
   }
 
   /** Records a use of the Secret's token. Never throws, because the request must proceed. */
-  public void used(Secret secret) {
+  public void recordUse(Secret secret) {
     var today = today();
     var recorded = secret.label(LAST_USED);
     // Another server's clock may be past midnight already.

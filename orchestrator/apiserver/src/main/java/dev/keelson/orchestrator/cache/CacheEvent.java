@@ -54,34 +54,34 @@ final class CacheEvent {
   }
 
   /** Compresses the object if it is still current, because it is rarely read once watchers have got the event. */
-  void cool(Entries present) {
-    after.filter(entry -> present.find(entry.key()).filter(entry::equals).isPresent()).ifPresent(Entry::cool);
+  void compress(Entries present) {
+    after.filter(entry -> present.find(entry.key()).filter(entry::equals).isPresent()).ifPresent(Entry::compress);
   }
 
   /** Returns the change for a watcher; empty if its selection matches neither the old nor the new object. */
   Optional<Change> seenBy(Selection selection) {
-    boolean was = before.isPresent() && selection.selects(before.get());
-    boolean is = after.isPresent() && selection.selects(after.get());
-    if (is) {
-      return Optional.of(was
+    boolean matchedBefore = before.isPresent() && selection.selects(before.get());
+    boolean matchesNow = after.isPresent() && selection.selects(after.get());
+    if (matchesNow) {
+      return Optional.of(matchedBefore
           ? shared(modified, Change.Type.MODIFIED, after.get())
           : shared(added, Change.Type.ADDED, after.get()));
     }
-    return was ? Optional.of(deleted(before.get())) : Optional.empty();
+    return matchedBefore ? Optional.of(deleted(before.get())) : Optional.empty();
   }
 
   private Change deleted(Entry last) {
     Change known = deleted.get();
-    return known != null ? known : shared(deleted, Change.Type.DELETED, last.at(receivedRevision));
+    return known != null ? known : shared(deleted, Change.Type.DELETED, last.withRevision(receivedRevision));
   }
 
-  private static Change shared(AtomicReference<@Nullable Change> place, Change.Type type, Entry object) {
-    Change known = place.get();
+  private static Change shared(AtomicReference<@Nullable Change> slot, Change.Type type, Entry object) {
+    Change known = slot.get();
     if (known != null) {
       return known;
     }
-    var made = new Change(type, object);
-    Change first = place.compareAndExchange(null, made);
-    return first == null ? made : first;
+    var created = new Change(type, object);
+    Change first = slot.compareAndExchange(null, created);
+    return first == null ? created : first;
   }
 }

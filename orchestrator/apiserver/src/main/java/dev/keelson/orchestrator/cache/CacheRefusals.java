@@ -13,9 +13,9 @@ final class CacheRefusals {
 
   private CacheRefusals() {}
 
-  static Refusal tooLarge(long asked, long current) {
+  static Refusal tooLarge(long requested, long current) {
     return new Refusal(Reason.TIMEOUT,
-        "Timeout: Too large resource version: %d, current: %d".formatted(asked, current),
+        "Timeout: Too large resource version: %d, current: %d".formatted(requested, current),
         Details.causes(List.of(TOO_LARGE)).retryAfter(1));
   }
 
@@ -23,8 +23,8 @@ final class CacheRefusals {
    * Rejects a watch from a revision that the store does not have, as after a restore. kube-apiserver waits silently for
    * that revision; 410 is the response after which every client lists again.
    */
-  static Refusal watchTooNew(long asked, long current) {
-    return new Refusal(Reason.EXPIRED, "Too large resource version: %d, current: %d".formatted(asked, current),
+  static Refusal watchTooNew(long requested, long current) {
+    return new Refusal(Reason.EXPIRED, "Too large resource version: %d, current: %d".formatted(requested, current),
         Details.causes(List.of(TOO_LARGE)));
   }
 
@@ -43,11 +43,11 @@ final class CacheRefusals {
         + " start a new list without the continue parameter, or use the continue token in this response to retrieve"
         + " the remainder of the results. Continuing with the provided token results in an inconsistent list - objects"
         + " that were created, modified, or deleted between the time the first chunk was returned and now may show up"
-        + " in the list.").continuing(token);
+        + " in the list.").withContinueToken(token);
   }
 
-  static Refusal watchTooOld(long asked, long oldest) {
-    return Refusals.expired("too old resource version: %d (%d)".formatted(asked, oldest));
+  static Refusal watchTooOld(long requested, long oldest) {
+    return Refusals.expired("too old resource version: %d (%d)".formatted(requested, oldest));
   }
 
   /** Rejects a request that arrives before the cache's initial list is complete. */

@@ -57,11 +57,11 @@ public final class Change implements WatchItem {
 
   /** Returns the same change for a watcher that has already received everything up to {@code revision} elsewhere. */
   Change notBefore(long revision) {
-    return revision() < revision ? new Change(type, object.at(revision)) : this;
+    return revision() < revision ? new Change(type, object.withRevision(revision)) : this;
   }
 
   /** Encodes the change, once for all concurrent watchers. The caller must not modify the result. */
-  public byte[] as(Rendering rendering) {
+  public byte[] encode(Rendering rendering) {
     Rendered others = null;
     for (Rendered known = rendered.get(); known != null; known = known.others()) {
       byte[] bytes = known.bytes().get();
@@ -70,9 +70,9 @@ public final class Change implements WatchItem {
       }
       others = bytes == null ? others : new Rendered(known.by(), known.bytes(), others);
     }
-    byte[] made = rendering.render(this);
-    rendered.set(new Rendered(rendering, new WeakReference<>(made), others)); // a race renders twice, nothing else
-    return made;
+    byte[] encoded = rendering.render(this);
+    rendered.set(new Rendered(rendering, new WeakReference<>(encoded), others)); // a race renders twice, nothing else
+    return encoded;
   }
 
   private static byte[] line(Change change) {

@@ -23,7 +23,7 @@ record ContinueToken(long revision, String key) {
   private static final String VERSION = "meta.k8s.io/v1";
 
   /** Returns the token for the page after {@code lastKey}. */
-  static ContinueToken behind(String lastKey, long revision) {
+  static ContinueToken afterKey(String lastKey, long revision) {
     return new ContinueToken(revision, lastKey + '\0');
   }
 
@@ -50,14 +50,14 @@ record ContinueToken(long revision, String key) {
     if (start.isEmpty()) {
       throw CacheRefusals.badToken("continue key is not valid: encoded start key empty (version " + VERSION + ")");
     }
-    if (!isPlain(start)) {
+    if (!isCleanPath(start)) {
       throw CacheRefusals.badToken("continue key is not valid: " + start);
     }
     return new ContinueToken(revision, prefix + (start.startsWith("/") ? start.substring(1) : start));
   }
 
   /** Whether Go's path.Clean would leave the key unchanged. A forged token must not escape the namespace. */
-  private static boolean isPlain(String start) {
+  private static boolean isCleanPath(String start) {
     String relative = start.startsWith("/") ? start.substring(1) : start;
     return Arrays.stream(relative.split("/", -1))
         .noneMatch(part -> part.isEmpty() || part.equals(".") || part.equals(".."));
@@ -68,7 +68,8 @@ record ContinueToken(long revision, String key) {
     try {
       bytes = Base64.getUrlDecoder().decode(text);
     } catch (IllegalArgumentException broken) {
-      throw CacheRefusals.badToken("continue key is not valid: illegal base64 data at input byte " + firstBad(text));
+      throw CacheRefusals.badToken("continue key is not valid: illegal base64 data at input byte "
+          + indexOfInvalid(text));
     }
     try {
       JsonNode token = JSON.readTree(bytes);
@@ -96,7 +97,7 @@ record ContinueToken(long revision, String key) {
     };
   }
 
-  private static int firstBad(String text) {
+  private static int indexOfInvalid(String text) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       boolean letter = c < 128 && Character.isLetterOrDigit(c);

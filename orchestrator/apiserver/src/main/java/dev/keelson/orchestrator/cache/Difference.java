@@ -39,13 +39,13 @@ final class Difference {
     Entry now = next(news);
     while (old != null || now != null) {
       int order = old == null ? 1 : now == null ? -1 : Keys.ORDER.compare(old.key(), now.key());
-      see(order <= 0 ? old : null, order >= 0 ? now : null);
+      diffEntry(order <= 0 ? old : null, order >= 0 ? now : null);
       old = order <= 0 ? next(olds) : old;
       now = order >= 0 ? next(news) : now;
     }
   }
 
-  private void see(@Nullable Entry old, @Nullable Entry now) {
+  private void diffEntry(@Nullable Entry old, @Nullable Entry now) {
     if (old != null && now != null && old.revision() == now.revision()) {
       return;
     }

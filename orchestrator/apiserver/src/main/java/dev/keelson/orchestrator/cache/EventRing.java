@@ -27,19 +27,19 @@ final class EventRing {
   private record Bounds(AtomicReferenceArray<@Nullable Numbered> slots, long first, long end, long floor) {}
 
   private final AtomicReference<Bounds> bounds;
-  private final Consumer<CacheEvent> forgotten;
+  private final Consumer<CacheEvent> onEvicted;
 
   /** Only the feed's thread uses it. */
   private long bytes;
 
-  /** @param forgotten is notified of each event that is dropped, on the feed's thread */
-  EventRing(Consumer<CacheEvent> forgotten) {
-    this.forgotten = forgotten;
+  /** @param onEvicted is notified of each event that is dropped, on the feed's thread */
+  EventRing(Consumer<CacheEvent> onEvicted) {
+    this.onEvicted = onEvicted;
     bounds = new AtomicReference<>(new Bounds(new AtomicReferenceArray<>(Limits.RING_EVENTS_MIN), 0, 0, 0));
   }
 
   /** Marks the events up to {@code revision} as unavailable, so that watches from before it are rejected. */
-  void begin(long revision) {
+  void raiseFloor(long revision) {
     Bounds now = bounds.get();
     bounds.set(new Bounds(now.slots(), now.first(), now.end(), Math.max(now.floor(), revision)));
   }
@@ -52,7 +52,7 @@ final class EventRing {
   }
 
   /**
-   * Appends an event. Only the feed calls it, in revision order except for events before the last {@link #begin}.
+   * Appends an event. Only the feed calls it, in revision order except for events before the last {@link #raiseFloor}.
    *
    * @param objects the current number of objects of the resource
    */
@@ -66,7 +66,7 @@ final class EventRing {
       CacheEvent oldest = take(now, first++);
       bytes -= oldest.bytes();
       floor = Math.max(floor, oldest.revision());
-      forgotten.accept(oldest);
+      onEvicted.accept(oldest);
     }
     AtomicReferenceArray<@Nullable Numbered> slots = now.end() - first == now.slots().length()
         ? grown(now.slots(), first, now.end())

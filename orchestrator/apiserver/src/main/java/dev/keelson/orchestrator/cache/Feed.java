@@ -45,9 +45,9 @@ final class Feed implements AutoCloseable {
   private final String prefix;
   private final StorePages pages;
   private final CacheTimings cacheTimings;
-  private final boolean lasting;
-  private final Present present = new Present();
-  private final EventRing ring = new EventRing(this::forgotten);
+  private final boolean sameEncoding;
+  private final LatestSnapshot latest = new LatestSnapshot();
+  private final EventRing ring = new EventRing(this::onEvicted);
   private final RecentSnapshots snapshots;
   private final AtomicInteger restores = new AtomicInteger();
   private final Watchers watchers = new Watchers();
@@ -60,21 +60,21 @@ final class Feed implements AutoCloseable {
 
   // The worker owns the following fields.
   private final List<CacheEvent> pending = new ArrayList<>();
-  private Instant quietUntil = Instant.MIN;
-  private boolean contradicted;
+  private Instant nextNotifyTime = Instant.MIN;
+  private boolean historyDiverged;
   private boolean isListed;
   private int attemptsWithoutProgress;
 
-  /** @param lasting whether objects are encoded as before this feed, so that earlier watches can resume */
+  /** @param sameEncoding whether objects are encoded as before this feed, so that earlier watches can resume */
   Feed(ObjectStore store, String prefix, StorePages pages, InstantSource time, CacheTimings cacheTimings,
-      boolean lasting) {
+      boolean sameEncoding) {
     this.store = store;
     this.prefix = prefix;
     this.pages = pages;
     this.time = time;
     this.snapshots = new RecentSnapshots(time);
     this.cacheTimings = cacheTimings;
-    this.lasting = lasting;
+    this.sameEncoding = sameEncoding;
     this.worker = Workers.SYSTEM.named("feed").build(this::listAndWatch);
   }
 
@@ -85,8 +85,8 @@ final class Feed implements AutoCloseable {
     }
   }
 
-  Present present() {
-    return present;
+  LatestSnapshot latest() {
+    return latest;
   }
 
   EventRing ring() {
@@ -120,15 +120,15 @@ final class Feed implements AutoCloseable {
     }
   }
 
-  void leave(WatcherPosition watcher) {
+  void removeWatcher(WatcherPosition watcher) {
     watchers.remove(watcher);
   }
 
-  int watchers() {
+  int watcherCount() {
     return watchers.size();
   }
 
-  /** Advances {@link #present} to the store's revision, even if this resource has not changed. */
+  /** Advances {@link #latest} to the store's revision, even if this resource has not changed. */
   void requestProgress() {
     StoreWatch now = watch.get();
     if (now != null) {
@@ -147,12 +147,12 @@ final class Feed implements AutoCloseable {
   private Next listAndWatch() throws InterruptedException {
     long before = revision();
     try {
-      isListed = (isListed && isConfirmed()) || list();
-      isListed = follow();
+      isListed = (isListed && verifyHistory()) || list();
+      isListed = watchStore();
     } catch (Refusal transientFailure) {
       LOG.info("Failed to read {} from the store; will retry: {}", prefix, transientFailure.text());
       if (transientFailure.reason() == Reason.INTERNAL_ERROR) {
-        present.fail(transientFailure); // a value cannot be decrypted; the store's own errors have other reasons
+        latest.fail(transientFailure); // a value cannot be decrypted; the store's own errors have other reasons
       }
     } catch (RuntimeException broken) {
       LOG.error("Watch cache of {} failed; listing all objects again", prefix, broken);
@@ -163,38 +163,38 @@ final class Feed implements AutoCloseable {
   }
 
   private long revision() {
-    return present.now().map(CacheSnapshot::revision).orElse(0L);
+    return latest.now().map(CacheSnapshot::revision).orElse(0L);
   }
 
   /** After a broken watch: whether the store still has the history that led to the cached state. */
-  private boolean isConfirmed() {
-    contradicted = store.isExternal() && pages.contradicts(present.now().orElseThrow(), prefix);
-    return !contradicted;
+  private boolean verifyHistory() {
+    historyDiverged = store.isExternal() && pages.contradicts(latest.now().orElseThrow(), prefix);
+    return !historyDiverged;
   }
 
   /** Returns false if the revision was compacted before the last page was read. */
   private boolean list() throws InterruptedException {
     var trees = new ArrayList<Object>();
-    Optional<CacheSnapshot> listed = pages.everything(prefix, entry ->
+    Optional<CacheSnapshot> listed = pages.readAll(prefix, entry ->
         entry.parsed().filter(_ -> entry.length() <= Limits.TREE_HELD_BYTES_MAX).ifPresent(trees::add));
     if (listed.isEmpty()) {
       return false;
     }
     CacheSnapshot next = listed.get();
-    List<CacheEvent> missed = present.now().map(before -> Difference.of(before, next)).orElse(List.of());
+    List<CacheEvent> missed = latest.now().map(before -> Difference.of(before, next)).orElse(List.of());
     long known = revision();
     // A restore with --bump-revision --mark-compacted shows only in objects that have gone back to older versions.
-    if (contradicted || next.revision() < known || missed.stream().anyMatch(event -> event.revision() <= known)) {
+    if (historyDiverged || next.revision() < known || missed.stream().anyMatch(event -> event.revision() <= known)) {
       restart(next);
       return true;
     }
-    ring.begin(lasting && present.now().isEmpty()
-        ? QuietTime.before(next, store, prefix, cacheTimings)
+    ring.raiseFloor(sameEncoding && latest.now().isEmpty()
+        ? LastChangeFinder.findRevision(next, store, prefix, cacheTimings)
         : next.revision());
-    present.set(next);
+    latest.set(next);
     pending.addAll(missed);
     notifyWatchers();
-    Threads.start("cool " + prefix, () -> next.entries().forEach(Entry::cool));
+    Threads.start("cool " + prefix, () -> next.entries().forEach(Entry::compress));
     if (trees.size() >= Limits.TREES_HELD_MIN) {
       hold(trees);
     }
@@ -203,7 +203,7 @@ final class Feed implements AutoCloseable {
 
   /** Keeps parsed objects alive for authorization and informers, which need them next; entries hold them weakly. */
   private static void hold(List<Object> trees) {
-    Workers.SYSTEM.named("hold-trees").firstAfter(Limits.TREES_HELD).start(() -> {
+    Workers.SYSTEM.named("hold-trees").firstAfter(Limits.TREE_RETENTION).start(() -> {
       trees.clear();
       return Next.done();
     });
@@ -211,10 +211,10 @@ final class Feed implements AutoCloseable {
 
   private void restart(CacheSnapshot next) {
     LOG.warn("The store was restored to an earlier state; watchers of {} must list again", prefix);
-    contradicted = false;
+    historyDiverged = false;
     pending.clear();
     ring.restart(next.revision());
-    present.set(next);
+    latest.set(next);
     snapshots.clear();
     deliveredRevision.set(next.revision());
     int now = restores.incrementAndGet(); // last, so that it also ends the watches that began meanwhile
@@ -222,13 +222,13 @@ final class Feed implements AutoCloseable {
   }
 
   /** Compresses the object of an event that has left the ring; from now on only lists and gets read it. */
-  private void forgotten(CacheEvent event) {
-    present.now().ifPresent(now -> event.cool(now.entries()));
+  private void onEvicted(CacheEvent event) {
+    latest.now().ifPresent(now -> event.compress(now.entries()));
   }
 
   /** Returns whether the cached state is still valid after the watch has ended. */
-  private boolean follow() throws InterruptedException {
-    if (present.now().isEmpty()) {
+  private boolean watchStore() throws InterruptedException {
+    if (latest.now().isEmpty()) {
       return false;
     }
     // Checked each time, because the store may be upgraded. Premature progress reports would lose events.
@@ -241,7 +241,7 @@ final class Feed implements AutoCloseable {
         Optional<StoreChange> change = begun.next(timeout());
         switch (change.orElse(new StoreChange.Progress(0))) {
           case StoreChange.Events(var events) -> apply(events);
-          case StoreChange.Progress(var revision) -> reached(revision);
+          case StoreChange.Progress(var revision) -> onProgress(revision);
           case StoreChange.Compacted _ -> {
             return false;
           }
@@ -259,10 +259,10 @@ final class Feed implements AutoCloseable {
     }
   }
 
-  private void reached(long revision) {
-    CacheSnapshot now = present.now().orElseThrow();
+  private void onProgress(long revision) {
+    CacheSnapshot now = latest.now().orElseThrow();
     if (revision > now.revision()) {
-      present.set(new CacheSnapshot(revision, now.entries()));
+      latest.set(new CacheSnapshot(revision, now.entries()));
       if (pending.isEmpty()) {
         deliveredRevision.set(revision);
       }
@@ -270,7 +270,7 @@ final class Feed implements AutoCloseable {
   }
 
   private void apply(List<StoreChange.Event> changes) {
-    CacheSnapshot now = present.now().orElseThrow();
+    CacheSnapshot now = latest.now().orElseThrow();
     Entries entries = now.entries();
     long revision = now.revision();
     for (int i = 0; i < changes.size(); i++) {
@@ -289,12 +289,12 @@ final class Feed implements AutoCloseable {
       entries = after.isPresent() ? entries.with(after.get()) : entries.without(change.key());
       pending.add(new CacheEvent(revision, isLast ? revision : revision - 1, before, after));
     }
-    present.set(new CacheSnapshot(revision, entries));
+    latest.set(new CacheSnapshot(revision, entries));
   }
 
   private Optional<Entry> after(StoreChange.Event change) {
     return switch (change) {
-      case StoreChange.Put(var object) -> pages.decoded(object);
+      case StoreChange.Put(var object) -> pages.decodeOrSkip(object);
       case StoreChange.Deletion _ -> Optional.empty();
     };
   }
@@ -302,9 +302,9 @@ final class Feed implements AutoCloseable {
   /** Returns how long the feed may collect further changes; zero if watchers must be woken now. */
   private Duration timeout() {
     if (pending.isEmpty()) {
-      return Limits.IDLE;
+      return Limits.IDLE_TIMEOUT;
     }
-    Duration left = Duration.between(time.instant(), quietUntil);
+    Duration left = Duration.between(time.instant(), nextNotifyTime);
     boolean due = !left.isPositive() || left.compareTo(Limits.NOTIFY_INTERVAL_MAX) > 0; // or the clock was set back
     return due ? Duration.ZERO : left;
   }
@@ -312,12 +312,12 @@ final class Feed implements AutoCloseable {
   /** Adds the pending events to the ring, and wakes the watchers that they concern. */
   private void notifyWatchers() {
     List<CacheEvent> events = List.copyOf(pending);
-    int objects = present.now().orElseThrow().entries().size();
+    int objects = latest.now().orElseThrow().entries().size();
     events.forEach(event -> ring.add(event, objects));
     deliveredRevision.set(revision());
     long number = ring.end() - events.size();
-    long concerned = watchers.offer(events, number);
+    long affected = watchers.offer(events, number);
     pending.clear();
-    quietUntil = time.instant().plus(Limits.notifyInterval(concerned));
+    nextNotifyTime = time.instant().plus(Limits.notifyInterval(affected));
   }
 }

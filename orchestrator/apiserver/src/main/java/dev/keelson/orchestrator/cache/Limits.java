@@ -5,15 +5,15 @@ import java.time.Duration;
 /** The limits of the cache, each with its reason. */
 final class Limits {
   /** How long the first reader of a resource waits for its objects: 150,000 of them take some seconds. */
-  static final Duration FIRST_LIST_MAX = Duration.ofSeconds(20);
+  static final Duration FIRST_LIST_TIMEOUT = Duration.ofSeconds(20);
 
   /** After the list of a large resource, the trees of its small objects are kept this long for their next readers. */
-  static final Duration TREES_HELD = Duration.ofSeconds(30);
+  static final Duration TREE_RETENTION = Duration.ofSeconds(30);
   static final int TREES_HELD_MIN = 10_000;
   static final int TREE_HELD_BYTES_MAX = 16 << 10;
 
   /** How long the feed waits for a change while no events are pending; it has nothing else to do. */
-  static final Duration IDLE = Duration.ofHours(1);
+  static final Duration IDLE_TIMEOUT = Duration.ofHours(1);
 
   /** The target size of a page when the cache lists a whole resource. */
   static final long PAGE_BYTES = 4 << 20;
@@ -71,9 +71,9 @@ final class Limits {
 
   /** Returns how long to collect events after a batch that concerned the given number of watchers. */
   static Duration notifyInterval(long watchers) {
-    Duration fair = watchers <= NOTIFIED_AT_ONCE_MAX
+    Duration scaled = watchers <= NOTIFIED_AT_ONCE_MAX
         ? Duration.ZERO
         : NOTIFY_INTERVAL_PER_WATCHER.multipliedBy(watchers);
-    return fair.compareTo(NOTIFY_INTERVAL_MAX) > 0 ? NOTIFY_INTERVAL_MAX : fair;
+    return scaled.compareTo(NOTIFY_INTERVAL_MAX) > 0 ? NOTIFY_INTERVAL_MAX : scaled;
   }
 }

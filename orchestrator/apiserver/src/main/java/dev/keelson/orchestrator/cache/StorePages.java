@@ -5,8 +5,8 @@ import dev.keelson.orchestrator.cache.entry.Entry;
 import dev.keelson.orchestrator.cache.entry.EntryDecoder;
 import dev.keelson.orchestrator.cache.entry.UnreadableObjectException;
 import dev.keelson.orchestrator.storage.ObjectStore;
-import dev.keelson.orchestrator.storage.PageAnswer;
 import dev.keelson.orchestrator.storage.PageQuery;
+import dev.keelson.orchestrator.storage.PageResult;
 import dev.keelson.orchestrator.storage.Stored;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,24 +28,24 @@ final class StorePages {
   }
 
   /** Reads all current objects; empty if the revision was compacted between pages, so the caller must retry. */
-  Optional<CacheSnapshot> everything(String prefix) {
-    return everything(prefix, _ -> { });
+  Optional<CacheSnapshot> readAll(String prefix) {
+    return readAll(prefix, _ -> { });
   }
 
   /** @param each gets each entry as soon as it is decoded */
-  Optional<CacheSnapshot> everything(String prefix, Consumer<Entry> each) {
+  Optional<CacheSnapshot> readAll(String prefix, Consumer<Entry> each) {
     var entries = new ArrayList<Entry>();
     PageQuery query = PageQuery.first(prefix, Limits.PAGE_ROWS);
     while (true) {
-      if (!(store.page(query) instanceof PageAnswer.Page page)) {
+      if (!(store.page(query) instanceof PageResult.Page page)) {
         return Optional.empty();
       }
-      page.objects().forEach(object -> decoded(object).ifPresent(each.andThen(entries::add)));
+      page.objects().forEach(object -> decodeOrSkip(object).ifPresent(each.andThen(entries::add)));
       long revision = query.revision() == 0 ? page.revision() : query.revision();
       if (!page.more()) {
         return Optional.of(new CacheSnapshot(revision, Entries.of(entries)));
       }
-      query = query.after(page).limit(rows(page));
+      query = query.after(page).limit(nextPageSize(page));
     }
   }
 
@@ -54,11 +54,11 @@ final class StorePages {
     var known = snapshot.entries().iterator();
     var query = new PageQuery(prefix, prefix, Limits.PAGE_ROWS, snapshot.revision());
     while (true) {
-      PageAnswer answer = store.page(query);
-      if (!(answer instanceof PageAnswer.Page page)) {
-        return answer instanceof PageAnswer.Future;
+      PageResult answer = store.page(query);
+      if (!(answer instanceof PageResult.Page page)) {
+        return answer instanceof PageResult.Future;
       }
-      for (Entry stored : decoded(page.objects())) {
+      for (Entry stored : decodeOrSkip(page.objects())) {
         if (!known.hasNext() || !isSame(known.next(), stored)) {
           return true;
         }
@@ -66,7 +66,7 @@ final class StorePages {
       if (!page.more()) {
         return known.hasNext();
       }
-      query = query.after(page).limit(rows(page));
+      query = query.after(page).limit(nextPageSize(page));
     }
   }
 
@@ -75,23 +75,23 @@ final class StorePages {
   }
 
   /** Sizes the next page from the last one. Pages should be large: etcd counts the remaining keys for each. */
-  private static int rows(PageAnswer.Page last) {
+  private static int nextPageSize(PageResult.Page last) {
     long bytes = last.objects().stream().mapToLong(object -> object.value().length).sum();
     long rows = Limits.PAGE_BYTES * last.objects().size() / Math.max(1, bytes);
     return Math.clamp(rows, 1, Limits.PAGE_ROWS_MAX);
   }
 
   /** Decodes the objects, and logs and skips unreadable ones. */
-  List<Entry> decoded(List<Stored> objects) {
+  List<Entry> decodeOrSkip(List<Stored> objects) {
     var entries = new ArrayList<Entry>(objects.size());
     for (Stored object : objects) {
-      decoded(object).ifPresent(entries::add);
+      decodeOrSkip(object).ifPresent(entries::add);
     }
     return entries;
   }
 
   /** Logs and skips an unreadable object, so that the others are still served. */
-  Optional<Entry> decoded(Stored object) {
+  Optional<Entry> decodeOrSkip(Stored object) {
     try {
       return Optional.of(decoder.decode(object));
     } catch (UnreadableObjectException broken) {

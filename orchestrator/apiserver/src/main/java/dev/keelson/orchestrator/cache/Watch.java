@@ -25,22 +25,22 @@ public final class Watch implements AutoCloseable {
   private final InstantSource time;
   private final WatchQuery query;
   private final Instant end;
-  private final Iterator<Entry> state;
+  private final Iterator<Entry> initialObjects;
   private Optional<WatchItem.Bookmark> endOfState;
   private Instant nextBookmark;
 
   /**
-   * @param state the initial events
+   * @param initialObjects the initial events
    * @param endOfState the bookmark that follows the initial events
    */
-  Watch(Feed feed, WatcherPosition position, InstantSource time, WatchQuery query, Iterator<Entry> state,
+  Watch(Feed feed, WatcherPosition position, InstantSource time, WatchQuery query, Iterator<Entry> initialObjects,
       Optional<WatchItem.Bookmark> endOfState) {
     this.feed = feed;
     this.position = position;
     this.time = time;
     this.query = query;
-    this.state = StreamSupport.stream(Spliterators.spliteratorUnknownSize(state, Spliterator.ORDERED), false)
-        .filter(position.selection()::selects).iterator();
+    this.initialObjects = StreamSupport.stream(Spliterators.spliteratorUnknownSize(initialObjects, Spliterator.ORDERED),
+        false).filter(position.selection()::selects).iterator();
     this.endOfState = endOfState;
     this.end = time.instant().plus(query.timeout());
     this.nextBookmark = nextBookmark(time.instant(), end);
@@ -54,11 +54,11 @@ public final class Watch implements AutoCloseable {
    */
   public List<WatchItem> next() throws InterruptedException {
     while (!position.isOutdated(feed.restores()) && !position.isClosed() && time.instant().isBefore(end)) {
-      List<WatchItem> batch = state();
+      List<WatchItem> batch = nextInitialEvents();
       if (batch.isEmpty()) {
         // Read this before the ring, so that the ring has all events up to it.
         long seen = Math.max(feed.deliveredRevision(), position.after());
-        batch = events();
+        batch = nextEvents();
         if (batch.isEmpty() && bookmarkDue()) {
           return List.of(bookmark(seen));
         }
@@ -76,7 +76,7 @@ public final class Watch implements AutoCloseable {
   }
 
   public boolean hasInitialEvents() {
-    return state.hasNext();
+    return initialObjects.hasNext();
   }
 
   /** Whether the reader has taken all changes up to the revision, and waits for more. Any thread may call it. */
@@ -88,25 +88,25 @@ public final class Watch implements AutoCloseable {
   @Override
   public void close() {
     position.close();
-    feed.leave(position);
+    feed.removeWatcher(position);
   }
 
-  private List<WatchItem> state() {
+  private List<WatchItem> nextInitialEvents() {
     var batch = new ArrayList<WatchItem>();
     int bytes = 0;
-    while (state.hasNext() && batch.size() < Limits.BATCH_EVENTS_MAX && bytes < Limits.BATCH_BYTES_MAX) {
-      Entry entry = state.next();
+    while (initialObjects.hasNext() && batch.size() < Limits.BATCH_EVENTS_MAX && bytes < Limits.BATCH_BYTES_MAX) {
+      Entry entry = initialObjects.next();
       batch.add(new Change(Change.Type.ADDED, entry));
       bytes += entry.length();
     }
-    if (!state.hasNext() && endOfState.isPresent()) {
+    if (!initialObjects.hasNext() && endOfState.isPresent()) {
       batch.add(endOfState.get());
       endOfState = Optional.empty();
     }
     return batch;
   }
 
-  private List<WatchItem> events() {
+  private List<WatchItem> nextEvents() {
     var batch = new ArrayList<WatchItem>();
     int bytes = 0;
     long newest = feed.ring().end();
@@ -116,8 +116,8 @@ public final class Watch implements AutoCloseable {
         close(); // too slow
         return batch;
       }
-      position.moveOn();
-      Optional<Change> change = position.seen(event.get());
+      position.advance();
+      Optional<Change> change = position.changeFor(event.get());
       change.ifPresent(batch::add);
       bytes += change.map(seen -> seen.object().length()).orElse(0);
     }

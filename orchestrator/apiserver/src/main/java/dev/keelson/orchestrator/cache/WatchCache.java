@@ -26,8 +26,8 @@ public final class WatchCache implements AutoCloseable {
   private final ObjectStore store;
   private final StorePages pages;
   private final Feed feed;
-  private final Freshness freshness;
-  private final Lists lists;
+  private final FreshSnapshots freshness;
+  private final ListReader lists;
   private final InstantSource time;
 
   /** @param prefix the resource's key prefix, ending in a slash: {@code /registry/pods/} */
@@ -41,12 +41,12 @@ public final class WatchCache implements AutoCloseable {
   }
 
   private WatchCache(ObjectStore store, String prefix, EntryDecoder decoder, InstantSource time,
-      CacheTimings cacheTimings, boolean lasting) {
+      CacheTimings cacheTimings, boolean sameEncoding) {
     this.store = store;
     this.pages = new StorePages(store, decoder);
-    this.feed = new Feed(store, prefix, pages, time, cacheTimings, lasting);
-    this.freshness = new Freshness(store, prefix, pages, feed, cacheTimings);
-    this.lists = new Lists(store, pages, feed, freshness);
+    this.feed = new Feed(store, prefix, pages, time, cacheTimings, sameEncoding);
+    this.freshness = new FreshSnapshots(store, prefix, pages, feed, cacheTimings);
+    this.lists = new ListReader(store, pages, feed, freshness);
     this.time = time;
   }
 
@@ -54,7 +54,8 @@ public final class WatchCache implements AutoCloseable {
    * Creates a cache for objects that get defaults from a schema. Earlier watchers may have seen them with another
    * schema, so they have to list again even if no object has changed.
    */
-  public static WatchCache ofFilledIn(ObjectStore store, String prefix, EntryDecoder decoder, InstantSource time) {
+  public static WatchCache withSchemaDefaults(ObjectStore store, String prefix, EntryDecoder decoder,
+      InstantSource time) {
     return new WatchCache(store, prefix, decoder, time, CacheTimings.DEFAULT, false);
   }
 
@@ -69,16 +70,16 @@ public final class WatchCache implements AutoCloseable {
 
   /** Returns an object if the cache has already reached the revision. Neither waits nor starts to fill the cache. */
   public Optional<Entry> peek(String key, long revision) {
-    return feed.present().now().filter(now -> now.revision() >= revision).flatMap(now -> now.entries().find(key));
+    return feed.latest().now().filter(now -> now.revision() >= revision).flatMap(now -> now.entries().find(key));
   }
 
   public boolean isFilled() {
-    return feed.present().now().isPresent();
+    return feed.latest().now().isPresent();
   }
 
   /** Whether the cache is filled, but has not reached the revision yet. */
   public boolean isBehind(long revision) {
-    return feed.present().now().filter(now -> now.revision() < revision).isPresent();
+    return feed.latest().now().filter(now -> now.revision() < revision).isPresent();
   }
 
   /** Lets the cache reach the revision even if its resource has not changed. Does not wait, and may have no effect. */
@@ -96,9 +97,9 @@ public final class WatchCache implements AutoCloseable {
   public Watch watch(WatchQuery query, Selection selection) {
     int restores = feed.restores();
     return switch (query.start()) {
-      case WatchQuery.Start.After(var revision) -> after(revision, query, selection, restores);
-      case WatchQuery.Start.State(var at, var announced) ->
-          state(freshness.snapshot(at), announced, query, selection, restores);
+      case WatchQuery.Start.After(var revision) -> watchAfter(revision, query, selection, restores);
+      case WatchQuery.Start.State(var at, var withEndBookmark) ->
+          watchFromState(freshness.snapshot(at), withEndBookmark, query, selection, restores);
     };
   }
 
@@ -107,7 +108,7 @@ public final class WatchCache implements AutoCloseable {
    * counts a few bytes. Returns 0 if the cache has not been filled.
    */
   public long estimateBytes(Selection selection, long objectsMax) {
-    return feed.present().now().map(now -> {
+    return feed.latest().now().map(now -> {
       long count = now.entries().count(selection.prefix(), selection.prefix());
       var entries = now.entries().from(selection.prefix(), selection.prefix()).iterator();
       int sampled = 0;
@@ -120,8 +121,8 @@ public final class WatchCache implements AutoCloseable {
     }).orElse(0L);
   }
 
-  public int watchers() {
-    return feed.watchers();
+  public int watcherCount() {
+    return feed.watcherCount();
   }
 
   /** Ends all watches. */
@@ -132,12 +133,12 @@ public final class WatchCache implements AutoCloseable {
 
   private Optional<Entry> latest(String key) {
     return store.get(key).object().flatMap(stored -> {
-      Optional<Entry> cached = feed.present().now().flatMap(now -> now.entries().find(key));
-      return cached.filter(entry -> entry.revision() == stored.revision()).or(() -> pages.decoded(stored));
+      Optional<Entry> cached = feed.latest().now().flatMap(now -> now.entries().find(key));
+      return cached.filter(entry -> entry.revision() == stored.revision()).or(() -> pages.decodeOrSkip(stored));
     });
   }
 
-  private Watch after(long revision, WatchQuery query, Selection selection, int restores) {
+  private Watch watchAfter(long revision, WatchQuery query, Selection selection, int restores) {
     if (freshness.any().revision() < revision) {
       long head = store.currentRevision();
       if (head < revision) {
@@ -145,20 +146,22 @@ public final class WatchCache implements AutoCloseable {
       }
     }
     var position = feed.position(selection, revision, restores);
-    return checked(revision, new Watch(feed, position, time, query, Collections.emptyIterator(), Optional.empty()));
+    return requireHistory(revision, new Watch(feed, position, time, query, Collections.emptyIterator(),
+        Optional.empty()));
   }
 
-  private Watch state(CacheSnapshot snapshot, boolean announced, WatchQuery query, Selection selection, int restores) {
-    Optional<WatchItem.Bookmark> end = announced
+  private Watch watchFromState(CacheSnapshot snapshot, boolean withEndBookmark, WatchQuery query, Selection selection,
+      int restores) {
+    Optional<WatchItem.Bookmark> end = withEndBookmark
         ? Optional.of(new WatchItem.Bookmark(snapshot.revision(), true))
         : Optional.empty();
     var position = feed.position(selection, snapshot.revision(), restores);
-    return checked(snapshot.revision(), new Watch(feed, position, time, query,
+    return requireHistory(snapshot.revision(), new Watch(feed, position, time, query,
         selection.candidates(snapshot.entries(), selection.prefix()).iterator(), end));
   }
 
   /** Rejects the watch if the ring no longer has all events after its revision. */
-  private Watch checked(long revision, Watch watch) {
+  private Watch requireHistory(long revision, Watch watch) {
     long oldest = feed.ring().floor();
     if (revision < oldest) {
       watch.close();

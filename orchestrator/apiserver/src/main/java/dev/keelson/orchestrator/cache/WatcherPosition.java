@@ -55,17 +55,17 @@ final class WatcherPosition {
     return after;
   }
 
-  /** Returns the number of the next event to read. Only the watcher's thread calls this and {@link #moveOn}. */
+  /** Returns the number of the next event to read. Only the watcher's thread calls this and {@link #advance}. */
   long next() {
     return next;
   }
 
-  void moveOn() {
+  void advance() {
     next++;
   }
 
   /** Returns the event as this watcher sees it; empty if it is not selected or too old. */
-  Optional<Change> seen(CacheEvent event) {
+  Optional<Change> changeFor(CacheEvent event) {
     if (event.revision() <= after) {
       return Optional.empty();
     }
@@ -103,7 +103,7 @@ final class WatcherPosition {
     lock.lock();
     try {
       for (long at = Math.max(next, number); asleep && at < number + events.size(); at++) {
-        if (seen(events.get((int) (at - number))).isPresent()) {
+        if (changeFor(events.get((int) (at - number))).isPresent()) {
           next = at;
           wake();
         }

@@ -27,18 +27,18 @@ final class Watchers {
     watcher.selection().required().ifPresentOrElse(value -> {
       fields.add(value.field());
       byValue.compute(value, (_, known) -> {
-        Set<WatcherPosition> some = known == null ? ConcurrentHashMap.newKeySet(1) : known;
-        some.add(watcher);
-        return some;
+        Set<WatcherPosition> group = known == null ? ConcurrentHashMap.newKeySet(1) : known;
+        group.add(watcher);
+        return group;
       });
     }, () -> unindexed.add(watcher));
   }
 
   void remove(WatcherPosition watcher) {
     all.remove(watcher);
-    watcher.selection().required().ifPresentOrElse(value -> byValue.computeIfPresent(value, (_, some) -> {
-      some.remove(watcher);
-      return some.isEmpty() ? null : some;
+    watcher.selection().required().ifPresentOrElse(value -> byValue.computeIfPresent(value, (_, group) -> {
+      group.remove(watcher);
+      return group.isEmpty() ? null : group;
     }), () -> unindexed.remove(watcher));
   }
 
@@ -61,7 +61,7 @@ final class Watchers {
    * @return how many watchers have something to do
    */
   long offer(List<CacheEvent> events, long number) {
-    long concerned = unindexed.stream().filter(watcher -> watcher.offer(events, number)).count();
+    long affected = unindexed.stream().filter(watcher -> watcher.offer(events, number)).count();
     if (!byValue.isEmpty()) {
       var busy = new HashSet<WatcherPosition>();
       for (int i = 0; i < events.size(); i++) {
@@ -72,10 +72,10 @@ final class Watchers {
           }
         }
       }
-      concerned += busy.size();
+      affected += busy.size();
     }
     offered = number + events.size();
-    return concerned;
+    return affected;
   }
 
   private List<WatcherPosition> indexed(CacheEvent event) {

@@ -6,15 +6,15 @@ import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.client.ChangeStream;
 import dev.keelson.orchestrator.flow.Flow;
 import dev.keelson.orchestrator.release.Release;
-import dev.keelson.orchestrator.request.Acceptance;
 import dev.keelson.orchestrator.request.Query;
 import dev.keelson.orchestrator.request.RequestInfo;
+import dev.keelson.orchestrator.request.ResponseFormat;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.user.User;
-import dev.keelson.serving.http.AnswerStream;
+import dev.keelson.serving.http.BlockingResponseStream;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.HttpCall;
-import dev.keelson.serving.http.PacedStream;
+import dev.keelson.serving.http.ResponseStream;
 import dev.keelson.serving.http.Tunnel;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -33,11 +33,11 @@ public final class ApiCall {
   private final User user;
   private final String auditId;
   private final Release release;
-  private final AnswerHeaders headers;
+  private final ResponseHeaders headers;
   private final Set<String> warnings = new LinkedHashSet<>();
   private final AtomicInteger status = new AtomicInteger();
   private final AuditContext audit = AuditContext.current();
-  private volatile @Nullable PacedStream answer;
+  private volatile @Nullable BlockingResponseStream responseStream;
 
   /** Creates a call that flow control has not classified, served as in the latest release. */
   public ApiCall(HttpCall http, RequestInfo info, User user, String auditId) {
@@ -51,7 +51,7 @@ public final class ApiCall {
     this.user = user;
     this.auditId = auditId;
     this.release = release;
-    this.headers = new AnswerHeaders(auditId, flow);
+    this.headers = new ResponseHeaders(auditId, flow);
   }
 
   public HttpCall http() {
@@ -108,7 +108,7 @@ public final class ApiCall {
       local.respond(code, object);
       return;
     }
-    var acceptance = Messages.isKnown(document) ? Acceptance.ofBuiltIn(http) : Acceptance.of(http);
+    var acceptance = ProtobufMessages.isKnown(document) ? ResponseFormat.ofBuiltIn(http) : ResponseFormat.of(http);
     var body = Bodies.write(document, acceptance);
     audit.responseObject(document);
     replyBytes(code, acceptance.contentType(), body);
@@ -123,41 +123,41 @@ public final class ApiCall {
   }
 
   /** Responds with exactly this body and these headers. */
-  public void replyAsIs(int code, String contentType, byte[] body, Map<String, String> exactly) {
+  public void replyAsIs(int code, String contentType, byte[] body, Map<String, String> exactHeaders) {
     start(code, true);
-    http.respond(code, contentType, body, exactly);
+    http.respond(code, contentType, body, exactHeaders);
   }
 
   /** Responds with exactly this body and these headers, whose names may repeat. */
-  public void replyAsIs(int code, String contentType, byte[] body, List<Header> exactly) {
+  public void replyAsIs(int code, String contentType, byte[] body, List<Header> exactHeaders) {
     start(code, true);
-    http.respond(code, contentType, body, exactly);
+    http.respond(code, contentType, body, exactHeaders);
   }
 
   /** Starts a streamed response, compressed if the client accepts gzip. Closing the stream ends the response. */
   public OutputStream stream(int code, String contentType) throws IOException {
     start(code, false);
     var all = headers.of(warnings);
-    boolean compress = Compression.isWanted(http);
+    boolean compress = Compression.acceptsGzip(http);
     if (compress) {
-      Compression.announce(all);
+      Compression.addGzipHeaders(all);
     }
-    var paced = new PacedStream(http.beginFinite(code, contentType, all));
-    answer = paced;
-    var output = new AnswerOutput(paced);
+    var paced = new BlockingResponseStream(http.beginFinite(code, contentType, all));
+    responseStream = paced;
+    var output = new ResponseOutput(paced);
     return compress ? Compression.compress(output) : output;
   }
 
   /** Aborts a streamed response if its client has read nothing since the previous call. */
-  public void hurry() {
-    var begun = answer;
+  public void abortIfStalled() {
+    var begun = responseStream;
     if (begun != null) {
-      begun.hurry();
+      begun.abortIfStalled();
     }
   }
 
   /** Starts the response to a watch. */
-  public AnswerStream begin(int code, String contentType) {
+  public ResponseStream begin(int code, String contentType) {
     return begin(code, contentType, List.of());
   }
 
@@ -168,23 +168,23 @@ public final class ApiCall {
   }
 
   /** Forwards a response of another server, with its headers. */
-  public AnswerStream begin(int code, String contentType, List<Header> more) {
+  public ResponseStream begin(int code, String contentType, List<Header> more) {
     start(code, false);
     var all = headers.of(warnings);
     all.addAll(more);
     return http.begin(code, contentType, all);
   }
 
-  /** Opens a WebSocket for a watch, if the client requests one: {@link TextSocket#isWanted}. */
-  public TextSocket socket(Runnable disconnected) {
+  /** Opens a WebSocket for a watch, if the client requests one: {@link WebSocketResponse#wantsUpgrade}. */
+  public WebSocketResponse socket(Runnable disconnected) {
     start(101, false);
-    return TextSocket.open(http, headers.of(warnings), disconnected);
+    return WebSocketResponse.open(http, headers.of(warnings), disconnected);
   }
 
   /** Responds with 101 Switching Protocols with the headers of another server. */
-  public Tunnel upgrade(List<Header> exactly) {
+  public Tunnel upgrade(List<Header> exactHeaders) {
     start(101, false);
-    return http.upgrade(exactly);
+    return http.upgrade(exactHeaders);
   }
 
   /** Responds with the Status object of an error. */
@@ -195,7 +195,7 @@ public final class ApiCall {
     var all = headers.of(warnings);
     refusal.details().filter(details -> details.retryAfterSeconds() > 0)
         .ifPresent(details -> all.add(new Header("retry-after", String.valueOf(details.retryAfterSeconds()))));
-    var acceptance = Acceptance.ofError(http);
+    var acceptance = ResponseFormat.ofError(http);
     http.respond(refusal.code(), acceptance.contentType(), Bodies.write(document, acceptance), all);
   }
 

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.call;
 
-import dev.keelson.console.RequestCheck;
+import dev.keelson.console.CsrfCheck;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.HttpCall;
 import java.io.ByteArrayOutputStream;
@@ -17,19 +17,19 @@ final class Compression {
 
   /** Compresses the body if that is worthwhile, and then adds the encoding to {@code headers}. */
   static byte[] apply(HttpCall call, byte[] body, List<Header> headers) {
-    if (!isLong(call, body) || !isWanted(call)) {
+    if (!isLong(call, body) || !acceptsGzip(call)) {
       return body;
     }
-    announce(headers);
+    addGzipHeaders(headers);
     return gzip(body);
   }
 
   private static boolean isLong(HttpCall call, byte[] body) {
     return body.length > Limits.PLAIN_BYTES_MAX
-        || (body.length > Limits.CONSOLE_PLAIN_BYTES_MAX && call.header(RequestCheck.HEADER).isPresent());
+        || (body.length > Limits.CONSOLE_PLAIN_BYTES_MAX && call.header(CsrfCheck.HEADER).isPresent());
   }
 
-  static void announce(List<Header> headers) {
+  static void addGzipHeaders(List<Header> headers) {
     headers.add(new Header("content-encoding", "gzip"));
     headers.add(new Header("vary", "Accept-Encoding"));
   }
@@ -38,7 +38,7 @@ final class Compression {
     return new FastGzip(out);
   }
 
-  static boolean isWanted(HttpCall call) {
+  static boolean acceptsGzip(HttpCall call) {
     return call.method().equals("GET")
         && call.header("accept-encoding").filter(all -> all.contains("gzip")).isPresent();
   }

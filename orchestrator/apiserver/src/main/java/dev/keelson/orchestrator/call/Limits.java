@@ -14,11 +14,11 @@ final class Limits {
   static final int WARNING_CHARACTERS_MAX = 480;
 
   /** The chunk size of streamed responses: about what a socket accepts in one write. */
-  static final int PIECE_BYTES = 64 << 10;
+  static final int CHUNK_BYTES = 64 << 10;
 
   /** Beyond this length the chunks get larger, because on a busy server the thread is rescheduled after each. */
   static final int LONG_BYTES_MIN = 1 << 20;
-  static final int LONG_PIECE_BYTES = 256 << 10;
+  static final int LONG_CHUNK_BYTES = 256 << 10;
 
   private Limits() {}
 }

@@ -2,17 +2,17 @@ package dev.keelson.orchestrator.config;
 
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.cel.Budget;
+import dev.keelson.orchestrator.cel.CelEnvironment;
 import dev.keelson.orchestrator.cel.Expression;
-import dev.keelson.orchestrator.cel.Language;
 import java.util.List;
 import java.util.Map;
 
 /** A CEL expression in a configuration file. */
 public record ConfigExpression(String path, Expression expression) {
   /** Compiles the expression in a node. {@code types} are the allowed result types, as CEL names them. */
-  public static ConfigExpression compile(ConfigNode node, Language language, String... types) {
+  public static ConfigExpression compile(ConfigNode node, CelEnvironment language, String... types) {
     try {
-      var type = language.examine(node.requiredText()).type();
+      var type = language.typeCheck(node.requiredText()).type();
       if (!type.equals("dyn") && !List.of(types).contains(type)) {
         throw node.invalid("must evaluate to " + types[0] + ", not " + type);
       }

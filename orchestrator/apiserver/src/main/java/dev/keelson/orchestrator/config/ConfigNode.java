@@ -99,7 +99,7 @@ public record ConfigNode(JsonNode json, String path) {
 
   /** Returns the value as a Go duration; zero if it is absent. */
   public Duration duration() {
-    return text().isEmpty() ? Duration.ZERO : GoDuration.find(text()).filter(duration -> !duration.isNegative())
+    return text().isEmpty() ? Duration.ZERO : GoDuration.tryParse(text()).filter(duration -> !duration.isNegative())
         .orElseThrow(() -> invalid("must be a positive duration, such as 30s or 5m"));
   }
 

@@ -23,17 +23,17 @@ import org.slf4j.LoggerFactory;
 public final class ReloadedFile implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReloadedFile.class);
   /** Polling also notices a replaced symlink, and works on every file system. */
-  private static final Duration PERIOD = Duration.ofSeconds(3);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
   /** The cause may be in another file, so a rejected content is tried again. */
-  private static final Duration RETRY = Duration.ofMinutes(1);
+  private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
   private final Path path;
   private final Loader loader;
   private final InstantSource clock;
   private final MetricVector reloads;
   private final MetricVector reloadTimes;
-  private final Worker worker = Workers.SYSTEM.named("config-reload").firstAfter(PERIOD).build(this::poll);
-  private String seen;
+  private final Worker worker = Workers.SYSTEM.named("config-reload").firstAfter(POLL_INTERVAL).build(this::poll);
+  private String lastContent;
   private String problem = "";
   private Instant retryAt = Instant.MIN;
 
@@ -53,7 +53,7 @@ public final class ReloadedFile implements AutoCloseable {
     this.path = path;
     this.loader = loader;
     this.clock = clock;
-    this.seen = loaded.text();
+    this.lastContent = loaded.text();
     var prefix = "apiserver_" + topic + "_config_controller_automatic_reload";
     this.reloads = new MetricVector(Family.Kind.COUNTER, prefix + "s_total", "Reloads of the file.", "status");
     this.reloadTimes = new MetricVector(
@@ -71,22 +71,22 @@ public final class ReloadedFile implements AutoCloseable {
 
   private Next poll() {
     check();
-    return Next.after(PERIOD);
+    return Next.after(POLL_INTERVAL);
   }
 
   private void check() {
     try {
       var file = TextFile.read(path);
-      if (file.text().equals(seen) && (problem.isEmpty() || clock.instant().isBefore(retryAt))) {
+      if (file.text().equals(lastContent) && (problem.isEmpty() || clock.instant().isBefore(retryAt))) {
         return;
       }
-      seen = file.text();
+      lastContent = file.text();
       loader.load(file);
       problem = "";
       count("success");
       LOG.info("Reloaded {}", path);
     } catch (IOException | RuntimeException invalid) {
-      retryAt = clock.instant().plus(RETRY);
+      retryAt = clock.instant().plus(RETRY_INTERVAL);
       if (!problem.equals(Causes.of(invalid)) && !Thread.currentThread().isInterrupted()) {
         problem = Causes.of(invalid);
         count("failure");

@@ -6,14 +6,14 @@ import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.user.User;
-import dev.keelson.orchestrator.verb.Kinds;
+import dev.keelson.orchestrator.verb.KindStrategies;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Delegates to the built-in or the custom kinds, because a custom kind may have the name of a built-in one. */
-public record AllKinds(Kinds builtIn, Kinds custom) implements Kinds {
-  private Kinds of(Resource resource) {
+public record AllKinds(KindStrategies builtIn, KindStrategies custom) implements KindStrategies {
+  private KindStrategies of(Resource resource) {
     return resource.isCustom() ? custom : builtIn;
   }
 
@@ -49,8 +49,8 @@ public record AllKinds(Kinds builtIn, Kinds custom) implements Kinds {
   }
 
   @Override
-  public Resource validating(Resource requested, Resource resource) {
-    return of(resource).validating(requested, resource);
+  public Resource validationResource(Resource requested, Resource resource) {
+    return of(resource).validationResource(requested, resource);
   }
 
   @Override

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.custom.validation.ObjectCheck;
 import dev.keelson.orchestrator.release.Release;
-import dev.keelson.orchestrator.resource.Custom;
+import dev.keelson.orchestrator.resource.CrdVersion;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.rules.Rules;
 import dev.keelson.orchestrator.rules.check.KindRules;
@@ -14,7 +14,7 @@ import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.user.User;
-import dev.keelson.orchestrator.verb.Kinds;
+import dev.keelson.orchestrator.verb.KindStrategies;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,12 +28,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Defaults and validates custom resources by the schemas of their CRDs. Thread-safe. */
-public final class CustomKinds implements Kinds {
+public final class CustomKinds implements KindStrategies {
   private static final KindRules<?> RULES = KindRules.NONE.withAnyFinalizers();
   private static final Set<String> STANDARD_FINALIZERS = Set.of("kubernetes", "orphan", "foregroundDeletion");
 
   /** The compiled checks. An entry is dropped with its CRD version, or when memory is short. */
-  private final Map<Custom, SoftReference<ObjectCheck>> checks = Collections.synchronizedMap(new WeakHashMap<>());
+  private final Map<CrdVersion, SoftReference<ObjectCheck>> checks = Collections.synchronizedMap(new WeakHashMap<>());
   private final Release release;
 
   public CustomKinds(Release release) {
@@ -75,7 +75,7 @@ public final class CustomKinds implements Kinds {
 
   @Override
   public List<FieldError> checkCreate(Resource resource, ObjectNode object) {
-    var errors = new ArrayList<>(Rules.of(Release.LATEST).create(RULES, resource.namespaced(), object));
+    var errors = new ArrayList<>(Rules.of(Release.LATEST).validateCreate(RULES, resource.namespaced(), object));
     errors.addAll(check(resource).errors(object, MissingNode.getInstance()));
     errors.addAll(scaleErrors(resource, object, MissingNode.getInstance()));
     return errors;
@@ -83,7 +83,7 @@ public final class CustomKinds implements Kinds {
 
   @Override
   public List<FieldError> checkUpdate(Resource resource, String subresource, ObjectNode object, ObjectNode old) {
-    var errors = new ArrayList<>(Rules.of(Release.LATEST).update(RULES, object, old));
+    var errors = new ArrayList<>(Rules.of(Release.LATEST).validateUpdate(RULES, object, old));
     var check = check(resource);
     errors.addAll(subresource.equals("status") ? check.statusErrors(object, old) : check.errors(object, old));
     errors.addAll(scaleErrors(resource, object, old));
@@ -113,13 +113,13 @@ public final class CustomKinds implements Kinds {
     var custom = custom(resource);
     var known = Optional.ofNullable(checks.get(custom)).map(SoftReference::get);
     return known.orElseGet(() -> {
-      var made = new ObjectCheck(custom.schema(), release);
-      checks.put(custom, new SoftReference<>(made));
-      return made;
+      var compiled = new ObjectCheck(custom.schema(), release);
+      checks.put(custom, new SoftReference<>(compiled));
+      return compiled;
     });
   }
 
-  private static Custom custom(Resource resource) {
+  private static CrdVersion custom(Resource resource) {
     return resource.custom().orElseThrow();
   }
 }

@@ -46,11 +46,11 @@ public final class Establishment {
   public static CustomResourceDefinition of(
       CustomResourceDefinition definition, Collection<CustomResourceDefinition> all, String now) {
     var establishment = new Establishment(definition.copy());
-    all.stream().filter(establishment::isRival).forEach(establishment::reserve);
-    return establishment.decided(now);
+    all.stream().filter(establishment::isOtherInGroup).forEach(establishment::reserve);
+    return establishment.updateStatus(now);
   }
 
-  private boolean isRival(CustomResourceDefinition other) {
+  private boolean isOtherInGroup(CustomResourceDefinition other) {
     return !other.name().equals(definition.name()) && other.spec().group().equals(definition.spec().group());
   }
 
@@ -63,7 +63,7 @@ public final class Establishment {
     kinds.add(names.listKind());
   }
 
-  private CustomResourceDefinition decided(String now) {
+  private CustomResourceDefinition updateStatus(String now) {
     approval().ifPresent(condition -> condition.write(definition, now));
     var wanted = definition.spec().names();
     var accepted = definition.editStatus().editAcceptedNames();
@@ -74,7 +74,7 @@ public final class Establishment {
     accept(wanted.listKind(), kinds, "ListKindConflict", accepted::setListKind);
     accepted.setCategories(wanted.categories()).omitEmpty();
     conflict.orElse(new Condition("NamesAccepted", true, "NoConflicts", "no conflicts found")).write(definition, now);
-    if (!Definition.isEstablished(definition)) {
+    if (!CrdResources.isEstablished(definition)) {
       established().write(definition, now);
     }
     return definition;
@@ -102,7 +102,7 @@ public final class Establishment {
 
   private void accept(String name, Set<String> taken, String reason, Consumer<String> setter) {
     if (taken.contains(name)) {
-      refuse(reason, List.of(name));
+      recordConflict(reason, List.of(name));
     } else {
       setter.accept(name);
     }
@@ -113,11 +113,11 @@ public final class Establishment {
     if (taken.isEmpty()) {
       accepted.setShortNames(wanted);
     } else {
-      refuse("ShortNamesConflict", taken);
+      recordConflict("ShortNamesConflict", taken);
     }
   }
 
-  private void refuse(String reason, List<String> names) {
+  private void recordConflict(String reason, List<String> names) {
     var all = names.stream().map(name -> "\"" + name + "\" is already in use").collect(Collectors.joining(", "));
     conflict = Optional.of(new Condition("NamesAccepted", false, reason, names.size() > 1 ? "[" + all + "]" : all));
   }

@@ -44,11 +44,11 @@ public final class ScalePaths {
   List<FieldError> errors(JsonNode object) {
     var selector = scale.labelSelectorPath().filter(path -> !at(object, path).isMissingNode())
         .filter(path -> !at(object, path).isTextual()).map(path -> FieldError.invalid(path, "", "must be a string"));
-    return Stream.of(count(object, scale.specReplicasPath()), count(object, scale.statusReplicasPath()), selector)
-        .flatMap(Optional::stream).toList();
+    return Stream.of(replicasError(object, scale.specReplicasPath()), replicasError(object, scale.statusReplicasPath()),
+        selector).flatMap(Optional::stream).toList();
   }
 
-  private static Optional<FieldError> count(JsonNode object, String path) {
+  private static Optional<FieldError> replicasError(JsonNode object, String path) {
     var value = at(object, path);
     if (value.isMissingNode()) {
       return Optional.empty();
@@ -72,12 +72,12 @@ public final class ScalePaths {
     return scale.labelSelectorPath().map(path -> at(object, path).asText("")).orElse("");
   }
 
-  public List<String> replicas() {
+  public List<String> replicasSteps() {
     return steps(scale.specReplicasPath());
   }
 
   public void scale(ObjectNode object, long replicas) {
-    var steps = replicas();
+    var steps = replicasSteps();
     var parent = object;
     for (var step : steps.subList(0, steps.size() - 1)) {
       parent = parent.withObjectProperty(step);

@@ -22,12 +22,12 @@ public final class StoredForm {
   public static boolean update(ObjectNode object, Resource storage) {
     var custom = storage.custom().orElseThrow();
     var own = custom.version(ApiObject.of(object).apiVersion());
-    if (own.isEmpty() && custom.isConvertedElsewhere()) {
+    if (own.isEmpty() && custom.hasConversionWebhook()) {
       return false; // no schema describes it
     }
     var resource = own.orElse(storage);
     boolean pruned = prune(object, resource.shape());
-    return StructuralDefaults.renew(object, resource.custom().orElseThrow().schema()) || pruned;
+    return StructuralDefaults.applyToStored(object, resource.custom().orElseThrow().schema()) || pruned;
   }
 
   /** Prunes directly, because decoding the object again could reject what an earlier release has stored. */

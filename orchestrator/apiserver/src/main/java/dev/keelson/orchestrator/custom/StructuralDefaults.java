@@ -39,7 +39,7 @@ public final class StructuralDefaults {
   }
 
   /** Defaults a stored object, which must stay readable however large the defaults are. Returns whether it changed. */
-  static boolean renew(JsonNode value, JSONSchemaProps schema) {
+  static boolean applyToStored(JsonNode value, JSONSchemaProps schema) {
     var defaults = new StructuralDefaults(true);
     defaults.visit(value, schema);
     return defaults.added > 0 || defaults.dropped;
@@ -56,9 +56,9 @@ public final class StructuralDefaults {
     }
   }
 
-  private JsonNode copy(JsonNode initial) {
-    added += size(initial);
-    return initial.deepCopy();
+  private JsonNode copy(JsonNode fallback) {
+    added += size(fallback);
+    return fallback.deepCopy();
   }
 
   /** Estimates the length of a value's JSON. */
@@ -82,10 +82,10 @@ public final class StructuralDefaults {
     var values = Subschemas.values(schema);
     if (values.isPresent()) {
       if (dropsNull(values) && !hasDefault(values)) {
-        dropped |= object.properties().removeIf(member -> isNoValue(member.getValue(), values));
+        dropped |= object.properties().removeIf(member -> isForbiddenNull(member.getValue(), values));
       }
       for (var member : object.properties()) {
-        if (isNoValue(member.getValue(), values) && hasDefault(values) && added <= BYTES_MAX) {
+        if (isForbiddenNull(member.getValue(), values) && hasDefault(values) && added <= BYTES_MAX) {
           member.setValue(copy(values.defaultValue()));
         }
         visit(member.getValue(), values);
@@ -95,11 +95,11 @@ public final class StructuralDefaults {
 
   private void fill(ObjectNode object, String name, JSONSchemaProps schema) {
     var value = object.path(name);
-    var initial = schema.defaultValue();
-    boolean lacking = value.isMissingNode() || isNoValue(value, schema);
-    if (lacking && !initial.isMissingNode()) {
+    var fallback = schema.defaultValue();
+    boolean lacking = value.isMissingNode() || isForbiddenNull(value, schema);
+    if (lacking && !fallback.isMissingNode()) {
       added += name.length();
-      object.set(name, copy(initial));
+      object.set(name, copy(fallback));
     } else if (lacking && dropsNull(schema)) {
       dropped |= object.remove(name) != null;
     }
@@ -108,7 +108,7 @@ public final class StructuralDefaults {
 
   private void items(ArrayNode list, JSONSchemaProps schema) {
     for (int i = 0; i < list.size() && added <= BYTES_MAX; i++) {
-      if (isNoValue(list.get(i), schema) && hasDefault(schema)) {
+      if (isForbiddenNull(list.get(i), schema) && hasDefault(schema)) {
         list.set(i, copy(schema.defaultValue()));
       }
       visit(list.get(i), schema);
@@ -120,7 +120,7 @@ public final class StructuralDefaults {
     return dropsNulls || !(schema.hasType() || schema.xKubernetesIntOrString());
   }
 
-  private static boolean isNoValue(JsonNode value, JSONSchemaProps schema) {
+  private static boolean isForbiddenNull(JsonNode value, JSONSchemaProps schema) {
     return value.isNull() && !schema.nullable();
   }
 

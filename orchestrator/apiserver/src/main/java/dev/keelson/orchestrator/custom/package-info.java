@@ -1,7 +1,7 @@
 /**
  * Custom resources: what their CRDs add to the registry, and how their schemas set defaults and validate.
  *
- * <p>Start at {@link dev.keelson.orchestrator.custom.Definition} and
+ * <p>Start at {@link dev.keelson.orchestrator.custom.CrdResources} and
  * {@link dev.keelson.orchestrator.custom.CustomKinds}. Everything runs on the caller's thread; the only shared state is
  * a cache of compiled schemas.
  *

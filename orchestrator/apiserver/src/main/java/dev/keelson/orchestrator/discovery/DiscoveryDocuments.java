@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 record DiscoveryDocuments(
     Registry registry, List<AggregatedVersion> others, Map<String, ObjectNode> legacy,
-    Map<String, Aggregate> aggregated) {
+    Map<String, EncodedDiscovery> aggregated) {
   static DiscoveryDocuments of(Registry registry, List<AggregatedVersion> others, String serverAddress) {
     var documents = new DiscoveryDocuments(registry, others, new HashMap<>(), new HashMap<>());
     var ranking = new Ranking(registry, others);
@@ -29,11 +29,11 @@ record DiscoveryDocuments(
     var documents = new LegacyDocuments(registry);
     var groups = APIGroupList.empty().setKind("APIGroupList").setApiVersion("v1")
         .setGroups(registry.groups().stream().map(documents::group).toList());
-    Merging.add(groups, others);
+    DiscoveryMerge.add(groups, others);
     ranking.sort(groups);
     legacy.put("/api", documents.versions(serverAddress).tree());
     legacy.put("/apis", groups.tree());
-    groups.groups().forEach(group -> legacy.put("/apis/" + group.name(), LegacyDocuments.page(group).tree()));
+    groups.groups().forEach(group -> legacy.put("/apis/" + group.name(), LegacyDocuments.groupDocument(group).tree()));
     registry.versions().forEach(version -> legacy.put("/" + version.path(), documents.resources(version).tree()));
     others.stream().filter(AggregatedVersion::isCurrent)
         .forEach(other -> legacy.put("/" + other.version().path(), other.resources().deepCopy()));
@@ -42,11 +42,11 @@ record DiscoveryDocuments(
   private void addAggregated(Ranking ranking) {
     var all = new AggregatedDocuments(registry);
     var groups = registry.groups().stream().map(all::group).collect(Collectors.toCollection(ArrayList::new));
-    Merging.add(groups, others);
+    DiscoveryMerge.add(groups, others);
     ranking.sort(groups);
     for (var version : List.of("v2", "v2beta1")) {
-      aggregated.put("/api " + version, Aggregate.of(version, List.of(all.group(""))));
-      aggregated.put("/apis " + version, Aggregate.of(version, groups));
+      aggregated.put("/api " + version, EncodedDiscovery.of(version, List.of(all.group(""))));
+      aggregated.put("/apis " + version, EncodedDiscovery.of(version, groups));
     }
   }
 }

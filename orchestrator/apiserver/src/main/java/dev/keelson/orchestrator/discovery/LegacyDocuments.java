@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.discovery;
 
 import dev.keelson.base.Sha256;
-import dev.keelson.orchestrator.resource.Custom;
+import dev.keelson.orchestrator.resource.CrdVersion;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.resource.Resource;
@@ -40,7 +40,7 @@ final class LegacyDocuments {
   }
 
   /** Builds a group's document, such as {@code /apis/apps}. */
-  static APIGroup page(APIGroup group) {
+  static APIGroup groupDocument(APIGroup group) {
     return APIGroup.empty().setKind("APIGroup").setApiVersion("v1").setName(group.name())
         .setVersions(group.versions()).setPreferredVersion(group.preferredVersion());
   }
@@ -84,7 +84,7 @@ final class LegacyDocuments {
 
   static List<String> verbs(Resource resource) {
     if (resource.isCustom()) {
-      return resource.custom().filter(Custom::isEnding).isPresent()
+      return resource.custom().filter(CrdVersion::isTerminating).isPresent()
           ? List.of("delete", "deletecollection", "get", "list", "watch")
           : List.of("delete", "deletecollection", "get", "list", "patch", "create", "update", "watch");
     }

@@ -169,7 +169,7 @@ final class ConfigReader {
     }
     var timeout = kms.get("timeout");
     return new Kms(name, Path.of(endpoint.substring(SCHEME.length())), !timeout.isPresent() ? KMS_TIMEOUT
-        : GoDuration.find(timeout.json().asText()).filter(Duration::isPositive)
+        : GoDuration.tryParse(timeout.json().asText()).filter(Duration::isPositive)
             .orElseThrow(() -> timeout.forbidden("must be a positive duration, such as 3s")));
   }
 

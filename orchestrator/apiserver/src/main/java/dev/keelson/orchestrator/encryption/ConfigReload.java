@@ -21,13 +21,13 @@ public final class ConfigReload {
 
   private final Path file;
   private final Encryption encryption;
-  private final Consumer<EncryptionConfig> permission;
+  private final Consumer<EncryptionConfig> precondition;
 
-  /** @param permission throws a {@link Refusal} for a configuration that must not be used yet */
-  public ConfigReload(Path file, Encryption encryption, Consumer<EncryptionConfig> permission) {
+  /** @param precondition throws a {@link Refusal} for a configuration that must not be used yet */
+  public ConfigReload(Path file, Encryption encryption, Consumer<EncryptionConfig> precondition) {
     this.file = file;
     this.encryption = encryption;
-    this.permission = permission;
+    this.precondition = precondition;
   }
 
   /** Starts the worker; closing the result stops it. */
@@ -42,8 +42,8 @@ public final class ConfigReload {
     try {
       var config = EncryptionConfig.read(file);
       if (!config.equals(encryption.config())) {
-        permission.accept(config);
-        encryption.useIfSound(config);
+        precondition.accept(config);
+        encryption.useIfReadable(config);
         encryption.rewriteHistory();
         encryption.metrics().reloaded(true);
         LOG.info("Reloaded the encryption configuration from {}", file);

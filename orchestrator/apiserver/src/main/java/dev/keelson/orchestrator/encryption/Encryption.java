@@ -71,7 +71,7 @@ public final class Encryption implements AutoCloseable {
    *
    * @throws UserError if a key is missing or a new KMS plugin fails; then nothing has changed
    */
-  public synchronized void useIfSound(EncryptionConfig config) {
+  public synchronized void useIfReadable(EncryptionConfig config) {
     var next = start(config, current.running());
     try {
       next.kms().stream().filter(kms -> !current.kms().contains(kms)).flatMap(kms -> kms.problem().stream()).findFirst()

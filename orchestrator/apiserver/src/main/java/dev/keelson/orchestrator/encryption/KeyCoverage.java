@@ -2,8 +2,8 @@ package dev.keelson.orchestrator.encryption;
 
 import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.storage.ObjectStore;
-import dev.keelson.orchestrator.storage.PageAnswer;
 import dev.keelson.orchestrator.storage.PageQuery;
+import dev.keelson.orchestrator.storage.PageResult;
 import dev.keelson.orchestrator.storage.StoreScan;
 import dev.keelson.orchestrator.storage.Stored;
 import java.util.HashSet;
@@ -35,7 +35,7 @@ final class KeyCoverage {
       var prefix = StoredObjects.prefix(resource);
       if (resource.qualified().equals("secrets")) {
         StoreScan.forEach(store, prefix, stored -> coverage.add(resource.qualified(), stored));
-      } else if (store.page(PageQuery.first(prefix, SAMPLE_ROWS)) instanceof PageAnswer.Page page) {
+      } else if (store.page(PageQuery.first(prefix, SAMPLE_ROWS)) instanceof PageResult.Page page) {
         page.objects().forEach(stored -> coverage.add(resource.qualified(), stored));
       }
       coverage.failed.keySet().removeAll(coverage.working);

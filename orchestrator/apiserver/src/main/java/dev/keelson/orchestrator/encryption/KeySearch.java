@@ -29,7 +29,7 @@ public final class KeySearch {
   public void add(Stored stored) {
     var prefix = Prefix.of(stored.value());
     seen.add(prefix);
-    if (!found.contains(prefix) && specs.stream().anyMatch(spec -> reads(spec, stored))) {
+    if (!found.contains(prefix) && specs.stream().anyMatch(spec -> canDecrypt(spec, stored))) {
       found.add(prefix);
     }
   }
@@ -50,7 +50,7 @@ public final class KeySearch {
     return Prefix.of(key).strip(stored).flatMap(new KeyProvider(key, random)::decrypt);
   }
 
-  private boolean reads(Spec spec, Stored stored) {
+  private boolean canDecrypt(Spec spec, Stored stored) {
     return switch (spec) {
       case EncryptionConfig.Identity _ -> false;
       case EncryptionConfig.Kms kms -> Prefix.of(kms).strip(stored).isPresent();

@@ -42,11 +42,11 @@ final class KmsProvider implements Provider, AutoCloseable {
   private static final int SEED_BYTES = 32;
   private static final Duration POLL_HEALTHY = Duration.ofMinutes(1);
   private static final Duration POLL_FAILING = Duration.ofSeconds(10);
-  private static final Duration CHECK_HEALTHY = Duration.ofSeconds(20);
-  private static final Duration CHECK_FAILING = Duration.ofSeconds(3);
+  private static final Duration HEALTHY_TTL = Duration.ofSeconds(20);
+  private static final Duration FAILING_TTL = Duration.ofSeconds(3);
   /** Writes stop if the plugin has not confirmed its key ID for this long, because the key may have been replaced. */
   private static final Duration SEED_UNCONFIRMED_MAX = Duration.ofMinutes(3);
-  private static final Duration CACHED_MAX = Duration.ofDays(1);
+  private static final Duration CACHE_TTL = Duration.ofDays(1);
   /** Each start of a server adds a seed. */
   private static final int CACHED_SEEDS_MAX = 10_000;
 
@@ -57,7 +57,7 @@ final class KmsProvider implements Provider, AutoCloseable {
   private final SecureRandom random;
   private final Map<WrappedKey, Seed> cache = new ConcurrentHashMap<>();
   private final Worker poller;
-  private volatile @Nullable Seed writing;
+  private volatile @Nullable Seed writeSeed;
   private Health health = new Health(Instant.MIN, Optional.empty());
 
   private static final class Seed {
@@ -96,14 +96,14 @@ final class KmsProvider implements Provider, AutoCloseable {
         throw Refusals.internal("failed to encrypt " + key + ": " + problem);
       });
     }
-    var seed = requireNonNull(writing);
+    var seed = requireNonNull(writeSeed);
     var info = randomBytes();
     return Envelope.encode(
         Prefix.concat(info, Aes.GCM.encrypt(derive(seed.secret, info), key, plain, random)), seed.wrapped);
   }
 
   private boolean isConfirmed() {
-    var seed = writing;
+    var seed = writeSeed;
     return seed != null && isWithin(seed.since, SEED_UNCONFIRMED_MAX);
   }
 
@@ -111,7 +111,7 @@ final class KmsProvider implements Provider, AutoCloseable {
   public Optional<Stored> decrypt(Stored encrypted) {
     return Envelope.parse(encrypted.value()).flatMap(envelope -> {
       var wrapped = envelope.key();
-      var seed = writing;
+      var seed = writeSeed;
       boolean isStale = !envelope.hasSeed() || (seed != null && !seed.wrapped.keyId().equals(wrapped.keyId()));
       return open(envelope, secret(wrapped, encrypted.key()), encrypted.key())
           .map(plain -> encrypted.with(plain, isStale));
@@ -129,7 +129,7 @@ final class KmsProvider implements Provider, AutoCloseable {
 
   private byte[] secret(WrappedKey wrapped, String key) {
     var cached = cache.get(wrapped);
-    if (cached != null && isWithin(cached.since, CACHED_MAX)) {
+    if (cached != null && isWithin(cached.since, CACHE_TTL)) {
       return cached.secret;
     }
     metrics.cacheMiss();
@@ -142,7 +142,7 @@ final class KmsProvider implements Provider, AutoCloseable {
   }
 
   private Seed remember(Seed seed) {
-    cache.values().removeIf(old -> !isWithin(old.since, CACHED_MAX));
+    cache.values().removeIf(old -> !isWithin(old.since, CACHE_TTL));
     if (cache.size() >= CACHED_SEEDS_MAX) {
       cache.clear();
     }
@@ -154,7 +154,7 @@ final class KmsProvider implements Provider, AutoCloseable {
   /** Returns the plugin's error; empty if it is healthy. Calls the plugin unless the last result is recent. */
   synchronized Optional<String> problem() {
     var last = health;
-    if (isWithin(last.checked(), last.problem().isEmpty() ? CHECK_HEALTHY : CHECK_FAILING)) {
+    if (isWithin(last.checked(), last.problem().isEmpty() ? HEALTHY_TTL : FAILING_TTL)) {
       return last.problem();
     }
     var problem = Optional.<String>empty();
@@ -172,9 +172,9 @@ final class KmsProvider implements Provider, AutoCloseable {
   }
 
   private void confirm(String keyId) throws IOException {
-    var seed = writing;
+    var seed = writeSeed;
     if (seed != null && seed.wrapped.keyId().equals(keyId)) {
-      writing = remember(new Seed(seed.wrapped, seed.secret, clock.instant()));
+      writeSeed = remember(new Seed(seed.wrapped, seed.secret, clock.instant()));
       return;
     }
     var secret = randomBytes();
@@ -182,7 +182,7 @@ final class KmsProvider implements Provider, AutoCloseable {
     if (!wrapped.keyId().equals(keyId)) {
       throw new IOException("it encrypts with another key ID than its status reports");
     }
-    writing = remember(new Seed(wrapped, secret, clock.instant()));
+    writeSeed = remember(new Seed(wrapped, secret, clock.instant()));
     LOG.info("Using a new seed for the current key of the KMS plugin \"{}\"", spec.name());
   }
 

@@ -50,7 +50,7 @@ public record Prefix(String provider, String name) {
         ? Optional.of(stored.with(Arrays.copyOfRange(value, head.length, value.length), false)) : Optional.empty();
   }
 
-  byte[] before(byte[] rest) {
+  byte[] prependTo(byte[] rest) {
     return equals(PLAIN) ? rest : concat(bytes(), rest);
   }
 

@@ -30,7 +30,7 @@ record Providers(
       return value;
     }
     return metrics.measure(resource.get(), "to_storage", provider.prefix(),
-        () -> provider.prefix().before(provider.encrypt(key, value)));
+        () -> provider.prefix().prependTo(provider.encrypt(key, value)));
   }
 
   Stored fromStore(Stored stored) {
@@ -38,9 +38,9 @@ record Providers(
     if (config.providers().isEmpty() && prefix.equals(Prefix.PLAIN)) {
       return stored;
     }
-    var ofHistory = historyResource(stored.key());
-    if (ofHistory.isPresent()) {
-      return fromHistory(ofHistory.get(), stored, prefix);
+    var historyOwner = historyResource(stored.key());
+    if (historyOwner.isPresent()) {
+      return fromHistory(historyOwner.get(), stored, prefix);
     }
     return resources.qualified(stored.key()).map(resource -> metrics.measure(resource, "from_storage", prefix,
         () -> decrypt(resource, stored).orElseThrow(() -> Refusals.internal(explain(resource, stored)))))
@@ -95,9 +95,9 @@ record Providers(
       return start + ", but this server has no encryption configuration: copy the file from another server or a"
           + " backup to encryption-config.yaml in --cert-dir, or name it with --encryption-provider-config";
     }
-    boolean isNamed = config.of(resource).stream().map(running::get)
+    boolean isKeyListed = config.of(resource).stream().map(running::get)
         .anyMatch(provider -> requireNonNull(provider).prefix().strip(stored).isPresent());
-    return isNamed
+    return isKeyListed
         ? start + ", but the one in " + config.source() + " does not decrypt it: restore the original key from another"
             + " server or a backup, or, if the value is damaged, delete it with keelson-etcdctl"
         : start + ", which " + config.source() + " does not list for " + resource + ": add it from another server or a"

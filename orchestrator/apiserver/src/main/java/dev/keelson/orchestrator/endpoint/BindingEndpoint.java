@@ -4,9 +4,9 @@ import dev.keelson.orchestrator.admission.Review.Subject;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.call.StatusJson;
 import dev.keelson.orchestrator.codec.Target;
-import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.endpoint.write.BodyReader;
-import dev.keelson.orchestrator.endpoint.write.Writer;
+import dev.keelson.orchestrator.endpoint.write.WriteRequests;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.subresource.PodBinding;
@@ -39,27 +39,27 @@ final class BindingEndpoint implements Endpoint {
   }
 
   @Override
-  public void answer(ApiCall call, Served pods) {
-    answer(call, pods, pods);
+  public void handle(ApiCall call, ServedVersion pods) {
+    handle(call, pods, pods);
   }
 
   /** @param served the requested resource, which admission sees: pods or bindings */
-  void answer(ApiCall call, Served served, Served pods) {
-    var options = Writer.options(call, "CreateOptions");
+  void handle(ApiCall call, ServedVersion served, ServedVersion pods) {
+    var options = WriteRequests.options(call, "CreateOptions");
     var binding = Binding.of(bodies.read(call, target, options.validation()));
-    Writer.checkPod(call, pods, binding.tree(), "Binding");
+    WriteRequests.checkPod(call, pods, binding.tree(), "Binding");
     if (binding.name().isEmpty()) {
       throw Refusals.badRequest("name is required");
     }
     admission.create(call, served, binding.name(), binding.tree(), options);
     PodBinding.check(binding);
     var now = Times.seconds(clock.instant());
-    var subject = new Subject(pods.decided(), "binding", call.target().namespace(), binding.name());
+    var subject = new Subject(pods.working(), "binding", call.target().namespace(), binding.name());
     var owner = new Owner(options.manager(), pods.resource().version().toString(), "binding");
     var write = new Write(subject, call.user(), options.dryRun(), options.given(), owner, call::warn);
     // As in Kubernetes, a binding leaves managedFields as they are.
     var _ = update.update(write, pods.objects(),
-        old -> new Desired(PodBinding.applied(Pod.of(old.orElseThrow()), binding, now).tree(), true), Upsert.NEVER);
+        old -> new Desired(PodBinding.bind(Pod.of(old.orElseThrow()), binding, now).tree(), true), Upsert.NEVER);
     call.reply(201, StatusJson.created());
   }
 }

@@ -1,13 +1,13 @@
 package dev.keelson.orchestrator.endpoint;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.admission.Forms;
 import dev.keelson.orchestrator.admission.Lookup;
+import dev.keelson.orchestrator.admission.VersionConverter;
 import dev.keelson.orchestrator.cache.entry.Entry;
 import dev.keelson.orchestrator.cache.query.ListQuery;
 import dev.keelson.orchestrator.cache.query.ReadPoint;
 import dev.keelson.orchestrator.cache.query.Selection;
-import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.Refusals;
@@ -46,13 +46,13 @@ public final class CatalogLookup implements Lookup {
 
   /** Returns the stored version of a resource; empty if there is none. */
   public Optional<Resource> resource(String group, String plural) {
-    return catalog.stored(group, plural).map(Served::stored);
+    return catalog.stored(group, plural).map(ServedVersion::stored);
   }
 
   /** Returns the stored resources whose caches are filled. */
-  public List<Resource> filled() {
+  public List<Resource> cachedResources() {
     return catalog.registry().stored().stream().flatMap(each -> catalog.stored(each.group(), each.plural()).stream())
-        .filter(served -> served.cache().isFilled()).map(Served::stored).toList();
+        .filter(served -> served.cache().isFilled()).map(ServedVersion::stored).toList();
   }
 
   /** Like {@link #find}, but without parsing the object. */
@@ -78,7 +78,7 @@ public final class CatalogLookup implements Lookup {
     return catalog.stored(group, plural).map(served -> entries(served, namespace));
   }
 
-  private static List<Entry> entries(Served served, String namespace) {
+  private static List<Entry> entries(ServedVersion served, String namespace) {
     var prefix = StoredObjects.prefix(served.stored()) + (namespace.isEmpty() ? "" : namespace + "/");
     var entries = new ArrayList<Entry>();
     served.cache().list(ListQuery.whole(new ReadPoint.Any()), Selection.all(prefix)).items().forEach(entries::add);
@@ -107,7 +107,7 @@ public final class CatalogLookup implements Lookup {
   }
 
   @Override
-  public void change(
+  public void updateStatus(
       String group, String plural, String namespace, String name, UnaryOperator<ObjectNode> change) {
     var objects = served(group, plural).objects();
     for (int tried = 0; tried < TRIES_MAX; tried++) {
@@ -121,11 +121,11 @@ public final class CatalogLookup implements Lookup {
   }
 
   @Override
-  public Forms forms() {
+  public VersionConverter converter() {
     return catalog;
   }
 
-  private Served served(String group, String plural) {
+  private ServedVersion served(String group, String plural) {
     return catalog.stored(group, plural)
         .orElseThrow(() -> new IllegalArgumentException(plural + "." + group + " is not stored"));
   }

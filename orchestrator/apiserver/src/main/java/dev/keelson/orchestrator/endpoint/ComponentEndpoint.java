@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.endpoint.output.Presenter;
-import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.types.core.v1.ComponentCondition;
 import dev.keelson.orchestrator.types.core.v1.ComponentStatus;
 import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
@@ -21,7 +21,7 @@ final class ComponentEndpoint implements Endpoint {
   }
 
   @Override
-  public void answer(ApiCall call, Served served) {
+  public void handle(ApiCall call, ServedVersion served) {
     call.warn("v1 ComponentStatus is deprecated in v1.19+");
     var form = served.acceptance(call).form();
     var name = call.target().name();
@@ -33,15 +33,15 @@ final class ComponentEndpoint implements Endpoint {
     }
     var component = components.stream().filter(each -> each.name().equals(name)).findFirst()
         .orElseThrow(() -> served.notFound(name));
-    presenter.one(call, served, 200, status(component));
+    presenter.replyObject(call, served, 200, status(component));
   }
 
   private static ObjectNode status(Component component) {
     var status = ComponentStatus.empty().setKind("ComponentStatus").setApiVersion("v1");
     status.editMetadata().setName(component.name()).setNull(ObjectMeta.CREATION_TIMESTAMP_FIELD);
-    var complaint = component.complaint().get();
-    var condition = ComponentCondition.empty().setType("Healthy").setStatus(complaint.isEmpty() ? "True" : "False");
-    complaint.ifPresentOrElse(condition::setError, () -> condition.setMessage("ok"));
+    var error = component.complaint().get();
+    var condition = ComponentCondition.empty().setType("Healthy").setStatus(error.isEmpty() ? "True" : "False");
+    error.ifPresentOrElse(condition::setError, () -> condition.setMessage("ok"));
     return status.setConditions(List.of(condition)).tree();
   }
 }

@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.admission.Review.Subject;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.endpoint.output.Presenter;
 import dev.keelson.orchestrator.endpoint.served.Selections;
-import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -17,20 +17,20 @@ import java.util.ArrayList;
 
 /** Handles DELETE of a collection: deletes each object that the selectors match. */
 final class DeleteCollectionEndpoint implements Endpoint {
-  private final DeleteEndpoint one;
+  private final DeleteEndpoint deleteEndpoint;
   private final Deletion deletion;
   private final Presenter presenter;
 
-  DeleteCollectionEndpoint(DeleteEndpoint one, Deletion deletion, Presenter presenter) {
-    this.one = one;
+  DeleteCollectionEndpoint(DeleteEndpoint deleteEndpoint, Deletion deletion, Presenter presenter) {
+    this.deleteEndpoint = deleteEndpoint;
     this.deletion = deletion;
     this.presenter = presenter;
   }
 
   @Override
-  public void answer(ApiCall call, Served served) {
-    served.warn(call);
-    var options = one.options(call, served);
+  public void handle(ApiCall call, ServedVersion served) {
+    served.warnIfDeprecated(call);
+    var options = deleteEndpoint.options(call, served);
     var form = served.acceptance(call).form(); // rejects a bad Accept header before anything is deleted
     var listing = served.cache().list(ListOptions.list(call.query()), Selections.of(call, served));
     var deleted = new ArrayList<ObjectNode>();
@@ -44,9 +44,9 @@ final class DeleteCollectionEndpoint implements Endpoint {
   }
 
   /** Returns false if another client has deleted the object meanwhile, which is not an error. */
-  private boolean delete(ApiCall call, Served served, DeleteRequest options, ObjectNode object) {
+  private boolean delete(ApiCall call, ServedVersion served, DeleteRequest options, ObjectNode object) {
     var subject = new Subject(
-        served.decided(), served.resource(), "", Metadata.namespace(object), Metadata.name(object));
+        served.working(), served.resource(), "", Metadata.namespace(object), Metadata.name(object));
     var manager = new Owner("", served.resource().version().toString(), "");
     try {
       var write = new Write(subject, call.user(), options.dryRun(), options.given(), manager, call::warn);

@@ -9,20 +9,20 @@ import dev.keelson.orchestrator.endpoint.output.Presenter;
 import dev.keelson.orchestrator.endpoint.proxy.NodeDestinations;
 import dev.keelson.orchestrator.endpoint.proxy.NodeEndpoints;
 import dev.keelson.orchestrator.endpoint.proxy.ProxyEndpoints;
-import dev.keelson.orchestrator.endpoint.write.Applies;
+import dev.keelson.orchestrator.endpoint.write.ApplyPatches;
 import dev.keelson.orchestrator.endpoint.write.CodecBodies;
-import dev.keelson.orchestrator.endpoint.write.CreationRight;
+import dev.keelson.orchestrator.endpoint.write.CreatePermission;
 import dev.keelson.orchestrator.endpoint.write.Patches;
 import dev.keelson.orchestrator.relay.Relay;
 import dev.keelson.orchestrator.review.Reviews;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.user.User;
-import dev.keelson.orchestrator.verb.Claims;
 import dev.keelson.orchestrator.verb.Creation;
 import dev.keelson.orchestrator.verb.Deletion;
-import dev.keelson.orchestrator.verb.Kinds;
+import dev.keelson.orchestrator.verb.KindStrategies;
 import dev.keelson.orchestrator.verb.Ownership;
+import dev.keelson.orchestrator.verb.ServiceAllocations;
 import dev.keelson.orchestrator.verb.SystemFields;
 import dev.keelson.orchestrator.verb.Update;
 import java.io.IOException;
@@ -35,15 +35,15 @@ import java.util.random.RandomGenerator;
 
 /** Creates and connects the endpoints. */
 public final class EndpointWiring {
-  private static final Duration SUMMARY_MAX = Duration.ofSeconds(5);
+  private static final Duration STATS_TIMEOUT = Duration.ofSeconds(5);
 
   private final Codec codec;
   private final Schema schema;
   private final Lookup lookup;
   private final InstantSource clock;
   private final RandomGenerator random;
-  private final Credentials credentials;
-  private final Kinds kinds;
+  private final AccessServices services;
+  private final KindStrategies kinds;
   private final Ownership ownership;
   private final Presenter presenter;
   private final Creation creation;
@@ -57,25 +57,27 @@ public final class EndpointWiring {
   private final Deletion admittedDeletion;
 
   /** The components that decode, validate and admit objects. */
-  public record Knowledge(
-      Schema schema, Kinds kinds, Ownership ownership, Admission admission, Claims claims, Lookup lookup) {}
+  public record WritePipeline(
+      Schema schema, KindStrategies kinds, Ownership ownership, Admission admission, ServiceAllocations claims,
+      Lookup lookup) {}
 
   /** The components that issue tokens, authorize users and connect to nodes. */
-  public record Credentials(TokenIssuer issuer, Reviews reviews, Access access, Relay relay, NodeDestinations nodes) {}
+  public record AccessServices(TokenIssuer issuer, Reviews reviews, Access access, Relay relay,
+      NodeDestinations nodes) {}
 
   public EndpointWiring(
-      Knowledge knowledge, Credentials credentials, InstantSource clock, RandomGenerator random) {
-    this.credentials = credentials;
-    this.codec = new Codec(knowledge.schema());
-    this.schema = knowledge.schema();
-    this.lookup = knowledge.lookup();
+      WritePipeline pipeline, AccessServices services, InstantSource clock, RandomGenerator random) {
+    this.services = services;
+    this.codec = new Codec(pipeline.schema());
+    this.schema = pipeline.schema();
+    this.lookup = pipeline.lookup();
     this.clock = clock;
     this.random = random;
-    this.kinds = knowledge.kinds();
-    this.ownership = knowledge.ownership();
+    this.kinds = pipeline.kinds();
+    this.ownership = pipeline.ownership();
     this.presenter = new Presenter(clock);
-    var admission = knowledge.admission();
-    var claims = knowledge.claims();
+    var admission = pipeline.admission();
+    var claims = pipeline.claims();
     this.creation = new Creation(kinds, ownership, admission, claims, new SystemFields(clock, random));
     this.update = new Update(kinds, ownership, admission, claims, creation);
     this.deletion = new Deletion(admission, claims, clock);
@@ -102,13 +104,13 @@ public final class EndpointWiring {
 
   /** Fetches a node's resource usage ({@code /stats/summary}) from its agent. */
   public byte[] summary(String node) throws IOException {
-    return credentials.relay().read(
-        credentials.nodes().of(node, "/stats/summary"), User.ANONYMOUS, SUMMARY_MAX);
+    return services.relay().read(
+        services.nodes().of(node, "/stats/summary"), User.ANONYMOUS, STATS_TIMEOUT);
   }
 
   /** Fetches a node's usage in the last hour from its agent. */
   public byte[] usageHistory(String node) throws IOException {
-    return credentials.relay().read(credentials.nodes().of(node, "/stats/history"), User.ANONYMOUS, SUMMARY_MAX);
+    return services.relay().read(services.nodes().of(node, "/stats/history"), User.ANONYMOUS, STATS_TIMEOUT);
   }
 
   /** Creates all endpoints. {@code components} are those that {@code componentstatuses} lists. */
@@ -116,11 +118,11 @@ public final class EndpointWiring {
     var endpoints = new HashMap<String, Map<String, Endpoint>>();
     var bodies = new CodecBodies(codec);
     var get = new GetEndpoint(presenter);
-    var creationRight = new CreationRight(credentials.access());
-    var put = new UpdateEndpoint(bodies, kinds, update, presenter, creationRight);
+    var createPermission = new CreatePermission(services.access());
+    var put = new UpdateEndpoint(bodies, kinds, update, presenter, createPermission);
     var patch = new PatchEndpoint(
-        new Patches(codec, kinds), new Applies(codec, kinds, ownership), update, presenter,
-        creationRight);
+        new Patches(codec, kinds), new ApplyPatches(codec, kinds, ownership), update, presenter,
+        createPermission);
     var delete = new DeleteEndpoint(bodies, shape("meta/v1", "DeleteOptions"), deletion, presenter, catalog);
     endpoints.put("", Map.of(
         "create", new CreateEndpoint(bodies, kinds, creation, presenter),
@@ -143,25 +145,25 @@ public final class EndpointWiring {
     endpoints.put("eviction", Map.of("create", new EvictionEndpoint(
         bodies, shape("policy/v1", "Eviction"), admittedDeletion, subresources, lookup, clock)));
     endpoints.put("token", Map.of("create", new TokenEndpoint(
-        bodies, shape("authentication/v1", "TokenRequest"), credentials.issuer(), subresources, lookup, clock)));
-    passOn(endpoints);
+        bodies, shape("authentication/v1", "TokenRequest"), services.issuer(), subresources, lookup, clock)));
+    addProxyEndpoints(endpoints);
     var pods = catalog.stored("", "pods").orElseThrow();
     Map<String, Endpoint> unstored = Map.of(
-        "bindings", (call, bindings) -> binding.answer(call, bindings, pods),
+        "bindings", (call, bindings) -> binding.handle(call, bindings, pods),
         "componentstatuses", new ComponentEndpoint(presenter, components));
-    return new Endpoints(catalog, endpoints, unstored, new ReviewEndpoint(bodies, credentials.reviews(), clock));
+    return new Endpoints(catalog, endpoints, unstored, new ReviewEndpoint(bodies, services.reviews(), clock));
   }
 
-  private void passOn(Map<String, Map<String, Endpoint>> endpoints) {
-    var nodes = new NodeEndpoints(credentials.nodes(), credentials.relay());
-    var proxies = new ProxyEndpoints(lookup, credentials.relay());
+  private void addProxyEndpoints(Map<String, Map<String, Endpoint>> endpoints) {
+    var nodes = new NodeEndpoints(services.nodes(), services.relay());
+    var proxies = new ProxyEndpoints(lookup, services.relay());
     endpoints.put("log", Map.of("get", nodes::log));
     Map.<String, Endpoint>of("exec", nodes::exec, "attach", nodes::attach, "portforward", nodes::portForward)
-        .forEach((name, way) -> {
-          var asked = subresources.connecting(way);
-          endpoints.put(name, Map.of("get", asked, "create", asked));
+        .forEach((name, streamEndpoint) -> {
+          var admitted = subresources.withConnectAdmission(streamEndpoint);
+          endpoints.put(name, Map.of("get", admitted, "create", admitted));
         });
-    var proxy = subresources.connecting((call, served) -> {
+    var proxy = subresources.withConnectAdmission((call, served) -> {
       switch (served.resource().plural()) {
         case "nodes" -> nodes.proxy(call, served);
         case "pods" -> proxies.pod(call, served);

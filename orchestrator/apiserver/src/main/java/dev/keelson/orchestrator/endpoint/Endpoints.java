@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.endpoint;
 
 import dev.keelson.orchestrator.call.ApiCall;
-import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.request.RequestInfo.Target;
-import dev.keelson.orchestrator.resource.Custom;
+import dev.keelson.orchestrator.resource.CrdVersion;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.Refusals;
 import java.util.Map;
@@ -13,7 +13,7 @@ import java.util.Set;
 /** Routes a request to the endpoint for its resource, subresource and verb. Immutable. */
 public final class Endpoints {
   private static final String MAIN = "";
-  private static final Set<String> ONE_BY_ONE = Set.of("update", "patch");
+  private static final Set<String> SINGLE_OBJECT_VERBS = Set.of("update", "patch");
   private static final Set<String> ACROSS_NAMESPACES = Set.of("list", "watch");
 
   private final Catalog catalog;
@@ -23,16 +23,16 @@ public final class Endpoints {
 
   /** Looks up the served resources. */
   public interface Catalog {
-    Optional<Served> find(ApiCall call);
+    Optional<ServedVersion> find(ApiCall call);
 
     /** Whether any resource of the request's group and version is served. */
     boolean knowsVersion(ApiCall call);
 
     /** Returns a resource in the version in which it is stored. */
-    Optional<Served> stored(String group, String plural);
+    Optional<ServedVersion> stored(String group, String plural);
 
     /** Waits briefly until this server creates no more objects of a CRD whose deletion has begun. */
-    void awaitEnding(String group, String plural);
+    void awaitTerminating(String group, String plural);
   }
 
   /**
@@ -49,7 +49,7 @@ public final class Endpoints {
   }
 
   /** Handles the request and returns true if its group and version are served. */
-  public boolean answer(ApiCall call) {
+  public boolean tryServe(ApiCall call) {
     if (!catalog.knowsVersion(call)) {
       return false;
     }
@@ -68,7 +68,7 @@ public final class Endpoints {
     checkScope(call.info().verb(), target);
     var endpoint = endpoint(call, served, sub);
     boolean stored = served.resource().isStored() || !sub.isEmpty();
-    (stored ? endpoint : unstored.getOrDefault(served.resource().plural(), reviews)).answer(call, served);
+    (stored ? endpoint : unstored.getOrDefault(served.resource().plural(), reviews)).handle(call, served);
     return true;
   }
 
@@ -85,14 +85,14 @@ public final class Endpoints {
   }
 
   /** Kubernetes routes the requests for custom resources with a handler of their own, which has other errors. */
-  private static void checkCustom(ApiCall call, Served served) {
+  private static void checkCustom(ApiCall call, ServedVersion served) {
     var resource = served.resource();
     var target = call.target();
     boolean everywhere = resource.namespaced() && target.namespace().isEmpty();
     if (!isInScope(resource, target) || (everywhere && !ACROSS_NAMESPACES.contains(call.info().verb()))) {
       throw Refusals.noSuchResource();
     }
-    resource.custom().flatMap(Custom::deprecation).ifPresent(call::warn);
+    resource.custom().flatMap(CrdVersion::deprecation).ifPresent(call::warn);
     if (!target.subresource().isEmpty() && !resource.has(target.subresource())) {
       throw served.notFound(target.name());
     }
@@ -102,12 +102,12 @@ public final class Endpoints {
   private static void checkScope(String verb, Target target) {
     boolean whole = target.name().isEmpty();
     boolean creates = verb.equals("create") && target.subresource().isEmpty();
-    if (whole ? ONE_BY_ONE.contains(verb) : creates) {
+    if (whole ? SINGLE_OBJECT_VERBS.contains(verb) : creates) {
       throw Refusals.methodNotAllowed();
     }
   }
 
-  private static boolean takes(Resource resource, String verb) {
+  private static boolean supportsVerb(Resource resource, String verb) {
     for (var each : resource.verbs()) {
       if (each.text().equals(verb)) {
         return true;
@@ -116,10 +116,10 @@ public final class Endpoints {
     return false;
   }
 
-  private Endpoint endpoint(ApiCall call, Served served, String sub) {
+  private Endpoint endpoint(ApiCall call, ServedVersion served, String sub) {
     var verb = call.info().verb();
     boolean allowed = !sub.isEmpty()
-        || takes(served.resource(), verb);
+        || supportsVerb(served.resource(), verb);
     var endpoint = bySubresource.getOrDefault(sub.isEmpty() ? MAIN : sub, Map.of()).get(verb);
     if (!allowed || endpoint == null) {
       throw Refusals.methodNotAllowed();

@@ -5,9 +5,9 @@ import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.call.StatusJson;
 import dev.keelson.orchestrator.codec.Target;
-import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.endpoint.write.BodyReader;
-import dev.keelson.orchestrator.endpoint.write.Writer;
+import dev.keelson.orchestrator.endpoint.write.WriteRequests;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.status.FieldError;
@@ -52,10 +52,10 @@ final class EvictionEndpoint implements Endpoint {
   }
 
   @Override
-  public void answer(ApiCall call, Served served) {
-    var options = Writer.options(call, "CreateOptions");
+  public void handle(ApiCall call, ServedVersion served) {
+    var options = WriteRequests.options(call, "CreateOptions");
     var eviction = bodies.read(call, target, options.validation());
-    Writer.checkPod(call, served, eviction, "Eviction");
+    WriteRequests.checkPod(call, served, eviction, "Eviction");
     admission.create(call, served, call.target().name(), eviction, options);
     var given = Eviction.of(eviction).deleteOptions();
     if (call.release().atLeast(Release.V1_33)) {
@@ -68,7 +68,7 @@ final class EvictionEndpoint implements Endpoint {
       preconditions.removeResourceVersion();
     }
     var deleteOptions = DeleteRequest.of(given.toOptional().map(View::json), call.query(), call.release());
-    evict(Writer.write(call, served, dry, deleteOptions.given(), ""), served, deleteOptions, dry);
+    evict(WriteRequests.write(call, served, dry, deleteOptions.given(), ""), served, deleteOptions, dry);
     call.reply(201, StatusJson.created());
   }
 
@@ -86,14 +86,14 @@ final class EvictionEndpoint implements Endpoint {
   }
 
   /** Deletes the pod. If its state exempts it from budgets, the deletion requires that it has not changed since. */
-  private void evict(Write write, Served served, DeleteRequest options, boolean dry) {
+  private void evict(Write write, ServedVersion served, DeleteRequest options, boolean dry) {
     for (int tried = 1; ; tried++) {
       var pod = Pod.of(served.find(write.subject().namespace(), write.subject().name()));
       boolean exempt = exemptOrCharge(pod, dry);
       try {
         var _ = deletion.delete(
             write, served.objects(), exempt ? options.ifVersion(pod.metadata().resourceVersion()) : options,
-            evicted -> PodEviction.mark(Pod.of(evicted), clock.instant()));
+            evicted -> PodEviction.markDisruptionTarget(Pod.of(evicted), clock.instant()));
         return;
       } catch (Refusal refusal) {
         boolean ownPrecondition = exempt && options.resourceVersion().isEmpty();
@@ -106,11 +106,11 @@ final class EvictionEndpoint implements Endpoint {
 
   /** Returns true if the pod's state exempts it from disruption budgets; otherwise charges its budget, if any. */
   private boolean exemptOrCharge(Pod pod, boolean dry) {
-    if (PodEviction.isFree(pod)) {
+    if (PodEviction.canIgnoreBudgets(pod)) {
       return true;
     }
     var budget = PodEviction.budget(pod, lookup.list(PodDisruptionBudget.TYPE, pod.namespace()));
-    if (budget.isPresent() && PodEviction.letsUnhealthyGo(pod, budget.get())) {
+    if (budget.isPresent() && PodEviction.canEvictUnhealthy(pod, budget.get())) {
       return true;
     }
     budget.ifPresent(protecting -> charge(pod, protecting, dry));
@@ -120,10 +120,10 @@ final class EvictionEndpoint implements Endpoint {
   private void charge(Pod pod, PodDisruptionBudget budget, boolean dry) {
     var now = clock.instant();
     if (dry) {
-      PodEviction.charged(budget, pod.name(), now);
+      PodEviction.deductDisruption(budget, pod.name(), now);
     } else {
-      lookup.change(GROUP, BUDGETS, pod.namespace(), budget.name(),
-          current -> PodEviction.charged(PodDisruptionBudget.of(current), pod.name(), now).tree());
+      lookup.updateStatus(GROUP, BUDGETS, pod.namespace(), budget.name(),
+          current -> PodEviction.deductDisruption(PodDisruptionBudget.of(current), pod.name(), now).tree());
     }
   }
 }

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.endpoint;
 
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.endpoint.output.Presenter;
-import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.registry.StoredObjects;
 
 /** Handles GET of one object. */
@@ -14,12 +14,12 @@ final class GetEndpoint implements Endpoint {
   }
 
   @Override
-  public void answer(ApiCall call, Served served) {
-    served.warn(call);
+  public void handle(ApiCall call, ServedVersion served) {
+    served.warnIfDeprecated(call);
     var target = call.target();
     var key = StoredObjects.key(served.stored(), target.namespace(), target.name());
     var entry = served.cache().get(key, ListOptions.get(call.query()))
         .orElseThrow(() -> served.notFound(target.name()));
-    presenter.entry(call, served, entry);
+    presenter.replyEntry(call, served, entry);
   }
 }

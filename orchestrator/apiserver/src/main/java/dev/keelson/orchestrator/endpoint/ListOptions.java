@@ -30,7 +30,7 @@ final class ListOptions {
       errors.add(FieldError.forbidden("sendInitialEvents", "sendInitialEvents is forbidden for list"));
     }
     checkMatch(match, version, token, errors);
-    refuse(errors);
+    throwIfInvalid(errors);
     int limit = Math.clamp(query.number("limit").orElse(0L), 0, Integer.MAX_VALUE);
     if (!token.isEmpty()) {
       if (!version.isEmpty() && !version.equals("0")) {
@@ -38,7 +38,7 @@ final class ListOptions {
       }
       return ListQuery.next(token, limit);
     }
-    return new ListQuery(point(version, match, limit), limit, "");
+    return new ListQuery(readPoint(version, match, limit), limit, "");
   }
 
   private static void checkMatch(String match, String version, String token, List<FieldError> errors) {
@@ -60,7 +60,7 @@ final class ListOptions {
     }
   }
 
-  private static ReadPoint point(String version, String match, int limit) {
+  private static ReadPoint readPoint(String version, String match, int limit) {
     if (version.isEmpty()) {
       return new ReadPoint.Latest();
     }
@@ -74,7 +74,7 @@ final class ListOptions {
 
   /** Returns the read point for a single object, where {@code resourceVersion} is a lower bound. */
   static ReadPoint get(Query query) {
-    return point(query.text("resourceVersion"), "NotOlderThan", 0);
+    return readPoint(query.text("resourceVersion"), "NotOlderThan", 0);
   }
 
   static WatchQuery watch(Query query, RandomGenerator random) {
@@ -89,7 +89,7 @@ final class ListOptions {
       errors.add(FieldError.forbidden(MATCH,
           "resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided"));
     }
-    refuse(errors);
+    throwIfInvalid(errors);
     long seconds = query.number("timeoutSeconds").filter(given -> given > 0)
         .orElseGet(() -> TIMEOUT_SECONDS_MIN + (long) random.nextInt(TIMEOUT_SECONDS_MIN));
     boolean bookmarks = query.flag("allowWatchBookmarks");
@@ -99,10 +99,10 @@ final class ListOptions {
   private static Start start(Query query, boolean bookmarks) {
     var version = query.text("resourceVersion");
     if (query.flag("sendInitialEvents")) {
-      return new Start.State(point(version, "NotOlderThan", 0), bookmarks);
+      return new Start.State(readPoint(version, "NotOlderThan", 0), bookmarks);
     }
     if (version.isEmpty() || version.equals("0")) {
-      return new Start.State(point(version, "", 0), false);
+      return new Start.State(readPoint(version, "", 0), false);
     }
     return new Start.After(revision(version));
   }
@@ -117,7 +117,7 @@ final class ListOptions {
     }
   }
 
-  private static void refuse(List<FieldError> errors) {
+  private static void throwIfInvalid(List<FieldError> errors) {
     if (!errors.isEmpty()) {
       throw Refusals.invalid("meta.k8s.io", "ListOptions", "", errors);
     }

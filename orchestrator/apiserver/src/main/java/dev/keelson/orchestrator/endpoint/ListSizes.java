@@ -4,7 +4,7 @@ import dev.keelson.orchestrator.cache.query.ReadPoint;
 import dev.keelson.orchestrator.cache.query.Selection;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.endpoint.served.Selections;
-import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.status.Refusal;
 
 /** Estimates how much a request for a collection will read. Never waits, and starts no cache. */
@@ -27,7 +27,7 @@ public record ListSizes(ResourceCatalog catalog) {
     return version.isEmpty() || version.equals("0") || call.query().flag("sendInitialEvents");
   }
 
-  private static long bytes(ApiCall call, Served served) {
+  private static long bytes(ApiCall call, ServedVersion served) {
     long objectsMax = Long.MAX_VALUE;
     if (call.info().verb().equals("list")) {
       var query = ListOptions.list(call.query());

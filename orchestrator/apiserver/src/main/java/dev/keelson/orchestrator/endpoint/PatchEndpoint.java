@@ -2,12 +2,12 @@ package dev.keelson.orchestrator.endpoint;
 
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.endpoint.output.Presenter;
-import dev.keelson.orchestrator.endpoint.served.Served;
-import dev.keelson.orchestrator.endpoint.write.Applies;
-import dev.keelson.orchestrator.endpoint.write.CreationRight;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
+import dev.keelson.orchestrator.endpoint.write.ApplyPatches;
+import dev.keelson.orchestrator.endpoint.write.CreatePermission;
 import dev.keelson.orchestrator.endpoint.write.PatchType;
 import dev.keelson.orchestrator.endpoint.write.Patches;
-import dev.keelson.orchestrator.endpoint.write.Writer;
+import dev.keelson.orchestrator.endpoint.write.WriteRequests;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.verb.Update;
@@ -22,43 +22,43 @@ final class PatchEndpoint implements Endpoint {
       Stream.concat(PatchType.mediaTypes().stream(), Stream.of(APPLY)).toList();
 
   /** Custom resource definitions do not contain what a strategic merge needs. */
-  private static final List<String> ACCEPTED_OF_CUSTOM =
+  private static final List<String> ACCEPTED_FOR_CUSTOM =
       ACCEPTED.stream().filter(type -> !type.startsWith("application/strategic")).toList();
 
   private final Patches patches;
-  private final Applies applies;
+  private final ApplyPatches applies;
   private final Update update;
   private final Presenter presenter;
-  private final CreationRight creationRight;
+  private final CreatePermission createPermission;
 
   PatchEndpoint(
-      Patches patches, Applies applies, Update update, Presenter presenter, CreationRight creationRight) {
+      Patches patches, ApplyPatches applies, Update update, Presenter presenter, CreatePermission createPermission) {
     this.patches = patches;
     this.applies = applies;
     this.update = update;
     this.presenter = presenter;
-    this.creationRight = creationRight;
+    this.createPermission = createPermission;
   }
 
   @Override
-  public void answer(ApiCall call, Served served) {
-    var options = Writer.options(call, "PatchOptions");
+  public void handle(ApiCall call, ServedVersion served) {
+    var options = WriteRequests.options(call, "PatchOptions");
     boolean apply = call.contentType().equals(APPLY);
     var type = PatchType.of(call.contentType());
     checkType(call, served);
     check(call, apply);
-    served.warn(call);
-    var write = Writer.write(call, served, options);
+    served.warnIfDeprecated(call);
+    var write = WriteRequests.write(call, served, options);
     var change = type.isPresent()
         ? patches.of(type.get(), call, served, options.validation())
         : applies.of(call, served, write, options.validation());
     var outcome = update.update(
-        write, served.objects(), change, apply ? creationRight.of(call) : Upsert.NEVER);
-    presenter.one(call, served, outcome.created() ? 201 : 200, outcome.object());
+        write, served.objects(), change, apply ? createPermission.of(call) : Upsert.NEVER);
+    presenter.replyObject(call, served, outcome.created() ? 201 : 200, outcome.object());
   }
 
-  static void checkType(ApiCall call, Served served) {
-    var accepted = served.resource().isCustom() ? ACCEPTED_OF_CUSTOM : ACCEPTED;
+  static void checkType(ApiCall call, ServedVersion served) {
+    var accepted = served.resource().isCustom() ? ACCEPTED_FOR_CUSTOM : ACCEPTED;
     if (!accepted.contains(call.contentType())) {
       throw Refusals.unsupportedMediaType(accepted);
     }

@@ -3,13 +3,13 @@ package dev.keelson.orchestrator.endpoint;
 import static java.util.function.Predicate.not;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.admission.Forms;
+import dev.keelson.orchestrator.admission.VersionConverter;
 import dev.keelson.orchestrator.cache.WatchCache;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.custom.Converter;
-import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.registry.ChangeLog;
-import dev.keelson.orchestrator.resource.Custom;
+import dev.keelson.orchestrator.resource.CrdVersion;
 import dev.keelson.orchestrator.resource.Registry;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.Refusals;
@@ -29,16 +29,16 @@ import java.util.concurrent.atomic.AtomicReference;
  * The currently served resources, each with its storage and cache, which its versions share. Any thread may read it;
  * only the thread that watches CRDs calls {@link #serve}, which replaces the snapshot.
  */
-public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoCloseable {
-  private static final Duration ENDING_WAIT_MAX = Duration.ofSeconds(2);
+public final class ResourceCatalog implements Endpoints.Catalog, VersionConverter, AutoCloseable {
+  private static final Duration TERMINATING_TIMEOUT = Duration.ofSeconds(2);
 
   private final ObjectStore store;
   private final ChangeLog log;
   private final InstantSource clock;
   private final AtomicReference<Snapshot> snapshot;
 
-  record Snapshot(Registry registry, Map<Resource, Served> served, CountDownLatch replaced) {
-    Snapshot(Registry registry, Map<Resource, Served> served) {
+  record Snapshot(Registry registry, Map<Resource, ServedVersion> served, CountDownLatch replaced) {
+    Snapshot(Registry registry, Map<Resource, ServedVersion> served) {
       this(registry, served, new CountDownLatch(1));
     }
   }
@@ -68,17 +68,18 @@ public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoClos
         .of(before.registry().withCustom(custom), before.served());
     snapshot.set(now);
     before.replaced().countDown();
-    var gone = caches(before);
-    gone.removeAll(caches(now));
-    gone.forEach(WatchCache::close);
+    var unused = caches(before);
+    unused.removeAll(caches(now));
+    unused.forEach(WatchCache::close);
   }
 
   @Override
-  public void awaitEnding(String group, String plural) {
-    var deadline = clock.instant().plus(ENDING_WAIT_MAX);
+  public void awaitTerminating(String group, String plural) {
+    var deadline = clock.instant().plus(TERMINATING_TIMEOUT);
     try {
       var now = snapshot.get();
-      while (now.registry().stored(group, plural).flatMap(Resource::custom).filter(not(Custom::isEnding)).isPresent()
+      while (now.registry().stored(group, plural).flatMap(Resource::custom).filter(not(CrdVersion::isTerminating))
+          .isPresent()
           && now.replaced().await(Duration.between(clock.instant(), deadline).toMillis(), TimeUnit.MILLISECONDS)) {
         now = snapshot.get();
       }
@@ -94,13 +95,13 @@ public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoClos
   }
 
   @Override
-  public Optional<Served> find(ApiCall call) {
+  public Optional<ServedVersion> find(ApiCall call) {
     var now = snapshot.get();
     return now.registry().find(call.target().version(), call.target().resource()).map(now.served()::get);
   }
 
   @Override
-  public Optional<Served> stored(String group, String plural) {
+  public Optional<ServedVersion> stored(String group, String plural) {
     var now = snapshot.get();
     return now.registry().stored(group, plural).map(now.served()::get);
   }
@@ -111,7 +112,7 @@ public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoClos
   }
 
   @Override
-  public List<Resource> of(Resource resource) {
+  public List<Resource> versionsOf(Resource resource) {
     var path = resource.place().path();
     return path.isEmpty() ? List.of(resource) : registry().servedAt(path);
   }
@@ -119,12 +120,12 @@ public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoClos
   @Override
   public ObjectNode convert(ObjectNode object, Resource from, Resource to) {
     var served = snapshot.get().served();
-    var there = served.get(from);
-    var here = served.get(to);
-    if (there == null || here == null) {
+    var source = served.get(from);
+    var destination = served.get(to);
+    if (source == null || destination == null) {
       throw Refusals.internal(from + " was redefined during the write; try again");
     }
-    return here.versions().from(there.versions(), object.deepCopy());
+    return destination.versions().from(source.versions(), object.deepCopy());
   }
 
   /** Ends all watches. */

@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.endpoint;
 
 import dev.keelson.orchestrator.call.ApiCall;
-import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.endpoint.write.BodyReader;
-import dev.keelson.orchestrator.endpoint.write.Writer;
+import dev.keelson.orchestrator.endpoint.write.WriteRequests;
 import dev.keelson.orchestrator.release.Release;
-import dev.keelson.orchestrator.request.Acceptance;
+import dev.keelson.orchestrator.request.ResponseFormat;
 import dev.keelson.orchestrator.review.Reviews;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
@@ -25,16 +25,16 @@ final class ReviewEndpoint implements Endpoint {
   }
 
   @Override
-  public void answer(ApiCall call, Served served) {
-    var _ = Acceptance.ofWhole(call.http()); // rejects requests that only accept tables
-    var options = Writer.options(call, "CreateOptions");
+  public void handle(ApiCall call, ServedVersion served) {
+    var _ = ResponseFormat.ofWhole(call.http()); // rejects requests that only accept tables
+    var options = WriteRequests.options(call, "CreateOptions");
     var review = bodies.read(call, BodyReader.target(served.resource()), options.validation());
-    Writer.checkPlace(call, served, review);
+    WriteRequests.checkNameAndNamespace(call, served, review);
     ApiObject.of(review).editMetadata().removeUid().removeCreationTimestamp().removeDeletionTimestamp()
         .removeDeletionGracePeriodSeconds().removeSelfLink();
     OwnerReferences.deduplicate(review, false, call::warn);
     var kind = served.resource().kind();
-    reviews.answer(kind, call.user(), call.target().namespace(), review, call.release());
+    reviews.evaluate(kind, call.user(), call.target().namespace(), review, call.release());
     if (kind.equals("SelfSubjectReview")) {
       ApiObject.of(review).editMetadata().setCreationTimestamp(clock.instant());
     } else if (!call.release().atLeast(Release.V1_34)) {

@@ -9,20 +9,20 @@ import dev.keelson.orchestrator.codec.Codec;
 import dev.keelson.orchestrator.codec.Format;
 import dev.keelson.orchestrator.codec.Target;
 import dev.keelson.orchestrator.custom.ScalePaths;
-import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.endpoint.write.BodyReader;
 import dev.keelson.orchestrator.endpoint.write.CodecBodies;
 import dev.keelson.orchestrator.endpoint.write.PatchType;
 import dev.keelson.orchestrator.endpoint.write.Patches;
-import dev.keelson.orchestrator.endpoint.write.Writer;
+import dev.keelson.orchestrator.endpoint.write.WriteRequests;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.request.Acceptance;
-import dev.keelson.orchestrator.request.Acceptance.Form;
+import dev.keelson.orchestrator.request.ResponseFormat;
+import dev.keelson.orchestrator.request.ResponseFormat.Form;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.subresource.Scaling;
 import dev.keelson.orchestrator.table.CoreColumns;
-import dev.keelson.orchestrator.table.Tables.Include;
+import dev.keelson.orchestrator.table.TableConverter.Include;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.autoscaling.v1.Scale;
 import dev.keelson.orchestrator.verb.Change;
@@ -58,26 +58,26 @@ final class ScaleEndpoint {
     this.clock = clock;
   }
 
-  void get(ApiCall call, Served served) {
+  void get(ApiCall call, ServedVersion served) {
     var object = served.find(call.target().namespace(), call.target().name());
     missingReplicas(served, object).ifPresent(path -> {
       throw Refusals.internal("the spec replicas field " + GoQuote.quote(path) + " does not exist");
     });
-    var scale = shown(served, object);
-    call.reply(200, Acceptance.ofBuiltIn(call.http()).form() == Form.TABLE
+    var scale = scaleOf(served, object);
+    call.reply(200, ResponseFormat.ofBuiltIn(call.http()).form() == Form.TABLE
         ? CoreColumns.SCALE.table(Scale.of(scale).metadata().json(), List.of(scale), Include.METADATA, clock.instant())
         : scale);
   }
 
-  void put(ApiCall call, Served served) {
-    var options = Writer.options(call, "UpdateOptions");
+  void put(ApiCall call, ServedVersion served) {
+    var options = WriteRequests.options(call, "UpdateOptions");
     var scale = bodies.read(call, target, options.validation());
-    Writer.checkPlace(call, served, scale);
-    change(call, served, options, false, old -> tracked(call, options, old, scale.deepCopy()));
+    WriteRequests.checkNameAndNamespace(call, served, scale);
+    change(call, served, options, false, old -> trackManagers(call, options, old, scale.deepCopy()));
   }
 
-  void patch(ApiCall call, Served served) {
-    var options = Writer.options(call, "PatchOptions");
+  void patch(ApiCall call, ServedVersion served) {
+    var options = WriteRequests.options(call, "PatchOptions");
     PatchEndpoint.checkType(call, served);
     if (call.contentType().equals(PatchEndpoint.APPLY)) {
       apply(call, served, options);
@@ -87,11 +87,11 @@ final class ScaleEndpoint {
     var document = Codec.parse(call.http().body(), Format.JSON).root();
     change(call, served, options, true, old -> {
       var patched = type.apply(old.deepCopy(), document, target.shape());
-      return tracked(call, options, old, Patches.decoded(codec, patched, target).object());
+      return trackManagers(call, options, old, Patches.decoded(codec, patched, target).object());
     });
   }
 
-  private void apply(ApiCall call, Served served, WriteOptions options) {
+  private void apply(ApiCall call, ServedVersion served, WriteOptions options) {
     PatchEndpoint.check(call, true);
     if (!(Codec.parse(call.http().body(), Format.YAML).root() instanceof ObjectNode desired)) {
       throw Refusals.badRequest("error decoding YAML: the body is not an object");
@@ -103,7 +103,7 @@ final class ScaleEndpoint {
     });
   }
 
-  private ObjectNode tracked(ApiCall call, WriteOptions options, ObjectNode old, ObjectNode scale) {
+  private ObjectNode trackManagers(ApiCall call, WriteOptions options, ObjectNode old, ObjectNode scale) {
     new ManagedFields(clock, call.release())
         .update(Optional.of(old), scale, target.shape(), ScaleManagers.writer(options.manager()));
     return scale;
@@ -111,13 +111,13 @@ final class ScaleEndpoint {
 
   /** @param scaling computes the new scale from the old one; both have their field managers */
   private void change(
-      ApiCall call, Served served, WriteOptions options, boolean patched, UnaryOperator<ObjectNode> scaling) {
-    var write = Writer.write(call, served, options);
+      ApiCall call, ServedVersion served, WriteOptions options, boolean patched, UnaryOperator<ObjectNode> scaling) {
+    var write = WriteRequests.write(call, served, options);
     var managers = new ScaleManagers(write.manager().apiVersion(),
-        paths(served).map(ScalePaths::replicas).orElseGet(() -> List.of("spec", "replicas")));
+        paths(served).map(ScalePaths::replicasSteps).orElseGet(() -> List.of("spec", "replicas")));
     Change change = stored -> {
       var object = stored.orElseThrow().deepCopy();
-      var before = shown(served, object);
+      var before = scaleOf(served, object);
       var missing = missingReplicas(served, object);
       missing.ifPresent(_ -> Scale.of(before).editSpec().setReplicas(UNSET));
       managers.toScale(object, before);
@@ -126,23 +126,23 @@ final class ScaleEndpoint {
         throw Refusals.badRequest("the spec replicas field " + GoQuote.quote(missing.get()) + " cannot be empty");
       }
       if (!patched) {
-        UpdateChecks.uidPrecondition(write, scale, object);
+        UpdateChecks.checkUid(write, scale, object);
       }
       managers.toObject(scale, object);
       Scale.of(scale).editMetadata().removeManagedFields();
-      Writer.checkPlace(call, served, scale);
+      WriteRequests.checkNameAndNamespace(call, served, scale);
       Scaling.check(Scale.of(scale), served.resource().namespaced(), call.release());
       if (patched) {
         checkUid(served, scale, object);
       }
-      admission.update(call, served, scale, shown(served, object), options);
-      return new Desired(applied(served, ApiObject.of(object), Scale.of(scale)), true);
+      admission.update(call, served, scale, scaleOf(served, object), options);
+      return new Desired(applyScale(served, ApiObject.of(object), Scale.of(scale)), true);
     };
-    call.reply(200, shown(served, update.update(write, served.objects(), change, Upsert.NEVER).object()));
+    call.reply(200, scaleOf(served, update.update(write, served.objects(), change, Upsert.NEVER).object()));
   }
 
   /** Checks the UID of a patched Scale. A PUT uses the check of ordinary updates, which has another message. */
-  private static void checkUid(Served served, ObjectNode scale, ObjectNode object) {
+  private static void checkUid(ServedVersion served, ObjectNode scale, ObjectNode object) {
     var uid = Metadata.uid(scale);
     if (!uid.isEmpty() && !uid.equals(Metadata.uid(object))) {
       throw Refusals.conflict(served.resource().group(), served.resource().plural() + "/scale", Metadata.name(object),
@@ -150,24 +150,24 @@ final class ScaleEndpoint {
     }
   }
 
-  private static ObjectNode shown(Served served, ObjectNode object) {
+  private static ObjectNode scaleOf(ServedVersion served, ObjectNode object) {
     var view = ApiObject.of(object);
     return paths(served)
         .map(paths -> Scaling.of(view, paths.desired(object), paths.current(object), paths.selector(object)))
         .orElseGet(() -> Scaling.of(view)).tree();
   }
 
-  private static ObjectNode applied(Served served, ApiObject object, Scale scale) {
-    return paths(served).map(paths -> Scaling.applied(object, scale, paths::scale))
-        .orElseGet(() -> Scaling.applied(object, scale)).tree();
+  private static ObjectNode applyScale(ServedVersion served, ApiObject object, Scale scale) {
+    return paths(served).map(paths -> Scaling.applyScale(object, scale, paths::scale))
+        .orElseGet(() -> Scaling.applyScale(object, scale)).tree();
   }
 
   /** Returns the path of the replicas, if a custom resource has no value there. */
-  private static Optional<String> missingReplicas(Served served, ObjectNode object) {
+  private static Optional<String> missingReplicas(ServedVersion served, ObjectNode object) {
     return paths(served).filter(paths -> !paths.hasDesired(object)).map(ScalePaths::desiredPath);
   }
 
-  private static Optional<ScalePaths> paths(Served served) {
-    return served.decided().custom().map(custom -> new ScalePaths(custom.scale()));
+  private static Optional<ScalePaths> paths(ServedVersion served) {
+    return served.working().custom().map(custom -> new ScalePaths(custom.scale()));
   }
 }

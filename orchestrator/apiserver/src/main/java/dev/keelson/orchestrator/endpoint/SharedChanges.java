@@ -40,7 +40,7 @@ final class SharedChanges implements ChangeStream {
   private void read() {
     try {
       batch.addAll(watch.next());
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } finally {
       if (batch.isEmpty()) {

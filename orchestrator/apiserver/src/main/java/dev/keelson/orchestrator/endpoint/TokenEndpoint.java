@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.node.LongNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.authn.Limits;
 import dev.keelson.orchestrator.authn.TokenIssuer;
-import dev.keelson.orchestrator.authn.TokenIssuer.Bound;
-import dev.keelson.orchestrator.authn.TokenIssuer.Order;
+import dev.keelson.orchestrator.authn.TokenIssuer.BoundObjectRef;
+import dev.keelson.orchestrator.authn.TokenIssuer.TokenSpec;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.codec.Target;
-import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.endpoint.write.BodyReader;
-import dev.keelson.orchestrator.endpoint.write.Writer;
+import dev.keelson.orchestrator.endpoint.write.WriteRequests;
 import dev.keelson.orchestrator.release.Feature;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.status.FieldError;
@@ -58,10 +58,10 @@ final class TokenEndpoint implements Endpoint {
   }
 
   @Override
-  public void answer(ApiCall call, Served served) {
-    var options = Writer.options(call, "CreateOptions");
+  public void handle(ApiCall call, ServedVersion served) {
+    var options = WriteRequests.options(call, "CreateOptions");
     var request = TokenRequest.of(bodies.read(call, target, options.validation()));
-    Writer.checkNamespace(call, served, request.tree());
+    WriteRequests.checkNamespace(call, served, request.tree());
     OwnerReferences.deduplicate(request.tree(), false, call::warn);
     checkName(request.name(), call.target().name());
     var account = ApiObject.of(served.find(call.target().namespace(), call.target().name()));
@@ -74,13 +74,13 @@ final class TokenEndpoint implements Endpoint {
     admission.create(call, served, call.target().name(), request.tree(), options);
     long seconds = request.spec().expirationSeconds().orElse(LIFETIME_SECONDS);
     check(seconds);
-    var issued = issuer.issue(new Order(
+    var issued = issuer.issue(new TokenSpec(
         new ServiceAccount(account.namespace(), account.name()), account.uid(),
         List.copyOf(request.spec().audiences()), Duration.ofSeconds(seconds), bounds(request, account)));
-    answer(call, request, account, seconds, issued);
+    handle(call, request, account, seconds, issued);
   }
 
-  private void answer(ApiCall call, TokenRequest request, ApiObject account, long seconds, TokenIssuer.Issued issued) {
+  private void handle(ApiCall call, TokenRequest request, ApiObject account, long seconds, TokenIssuer.Issued issued) {
     request.editMetadata().setName(account.name()).setNamespace(account.namespace()).setUid(account.uid())
         .setCreationTimestamp(clock.instant());
     request.editSpec().setExpirationSeconds(seconds)
@@ -112,7 +112,7 @@ final class TokenEndpoint implements Endpoint {
     }
   }
 
-  private List<Bound> bounds(TokenRequest request, ApiObject account) {
+  private List<BoundObjectRef> bounds(TokenRequest request, ApiObject account) {
     var reference = request.spec().boundObjectRef();
     if (!reference.isPresent()) {
       return List.of();
@@ -128,7 +128,7 @@ final class TokenEndpoint implements Endpoint {
           "cannot bind token to object of type " + (version.contains("/") ? "" : "/") + version + ", Kind=" + kind);
     }
     var name = reference.name();
-    var problems = Names.pathSegment(name);
+    var problems = Names.pathSegmentErrors(name);
     if (name.isEmpty() || !problems.isEmpty()) {
       throw Refusals.badRequest(name.isEmpty() ? "Name parameter required."
           : "Name parameter invalid: \"" + name + "\": " + String.join(";", problems));
@@ -148,12 +148,12 @@ final class TokenEndpoint implements Endpoint {
   }
 
   /** A pod's token is bound to its node as well. */
-  private List<Bound> bounds(String kind, ApiObject object) {
-    var bounds = new ArrayList<Bound>();
-    bounds.add(new Bound(kind, object.name(), object.uid()));
+  private List<BoundObjectRef> bounds(String kind, ApiObject object) {
+    var bounds = new ArrayList<BoundObjectRef>();
+    bounds.add(new BoundObjectRef(kind, object.name(), object.uid()));
     var node = kind.equals("Pod") ? Pod.of(object.json()).spec().nodeName() : "";
     if (!node.isEmpty()) {
-      bounds.add(new Bound("Node", node, lookup.find(Node.TYPE, "", node).map(Node::uid).orElse("")));
+      bounds.add(new BoundObjectRef("Node", node, lookup.find(Node.TYPE, "", node).map(Node::uid).orElse("")));
     }
     return bounds;
   }

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.flow;
 
-import dev.keelson.orchestrator.flow.Claim.State;
+import dev.keelson.orchestrator.flow.SeatClaim.State;
 import dev.keelson.orchestrator.types.flowcontrol.v1.PriorityLevelConfiguration;
 import java.time.Duration;
 import java.util.Collection;
@@ -28,7 +28,7 @@ public final class Dispatcher {
     this.time = time;
     levels.put(Flow.EXEMPT, new Level(Flow.EXEMPT, LevelSpec.EXEMPT));
     levels.put(Flow.CATCH_ALL, catchAll);
-    share();
+    divideSeats();
   }
 
   public synchronized void put(PriorityLevelConfiguration object) {
@@ -36,7 +36,7 @@ public final class Dispatcher {
     var level = levels.computeIfAbsent(object.name(), name -> new Level(name, spec));
     level.spec = spec;
     level.quiescing = false;
-    share();
+    divideSeats();
   }
 
   /** Mandatory levels stay in effect until their objects are created again. */
@@ -46,14 +46,14 @@ public final class Dispatcher {
       level.quiescing = true;
       level.lendable = 0;
       dropIfDrained(level);
-      share();
+      divideSeats();
     }
   }
 
-  private void share() {
+  private void divideSeats() {
     var current = levels.values().stream().filter(level -> !level.quiescing).toList();
     long shares = current.stream().mapToLong(level -> level.spec.shares()).sum();
-    current.forEach(level -> level.share(serverSeats, shares));
+    current.forEach(level -> level.computeLimits(serverSeats, shares));
     dispatch(time.nanos());
   }
 
@@ -62,7 +62,7 @@ public final class Dispatcher {
   }
 
   /** Starts, queues or rejects a request. */
-  public synchronized Ticket enter(Work work) {
+  public synchronized Ticket enter(FlowRequest work) {
     long now = time.nanos();
     var claim = claim(work, now);
     var level = claim.level;
@@ -77,16 +77,16 @@ public final class Dispatcher {
   }
 
   /** Starts a request even if its level is full, for callers that limit their requests themselves. */
-  public synchronized Ticket enterAtOnce(Work work) {
+  public synchronized Ticket enterAtOnce(FlowRequest work) {
     long now = time.nanos();
     var claim = claim(work, now);
     claim.level.start(claim, now);
     return claim;
   }
 
-  private Claim claim(Work work, long now) {
-    var claim = new Claim(this, work, level(work.flow()), now);
-    claim.level.findStalled(now);
+  private SeatClaim claim(FlowRequest work, long now) {
+    var claim = new SeatClaim(this, work, level(work.flow()), now);
+    claim.level.markStalled(now);
     claim.counts.waiting++;
     return claim;
   }
@@ -96,13 +96,13 @@ public final class Dispatcher {
     return Objects.requireNonNullElse(levels.get(flow.level()), catchAll);
   }
 
-  synchronized void cancel(Claim claim) {
+  synchronized void cancel(SeatClaim claim) {
     if (claim.state == State.WAITING) {
       end(claim);
     }
   }
 
-  synchronized void end(Claim claim) {
+  synchronized void end(SeatClaim claim) {
     long now = time.nanos();
     switch (claim.state) {
       case WAITING -> claim.level.reject(claim, Verdict.CANCELLED, now);
@@ -120,7 +120,7 @@ public final class Dispatcher {
   }
 
   /** @param occupied the seats of its level that count as taken */
-  private boolean fits(Claim claim, int occupied) {
+  private boolean fits(SeatClaim claim, int occupied) {
     var level = claim.level;
     // The level may have shrunk since the width was chosen.
     long wanted = (long) occupied + Math.min(claim.width, Math.max(1, level.nominal));
@@ -136,11 +136,11 @@ public final class Dispatcher {
     return Math.clamp(level.nominal + spare, level.nominal, level.upper);
   }
 
-  private boolean fitsInsteadOfStalled(Claim claim) {
+  private boolean fitsInsteadOfStalled(SeatClaim claim) {
     var level = claim.level;
     // Stalled requests use memory too, so their number is limited. The limit has a floor, or a small one would let
     // requests that wait for each other deadlock.
-    return level.mayReplaceStalled(claim) && level.executing < Math.max(serverSeats, FlowSettings.USUAL.seats())
+    return level.mayReplaceStalled(claim) && level.executing < Math.max(serverSeats, FlowSettings.DEFAULT.seats())
         && fits(claim, level.seats - level.stalledSeats);
   }
 
@@ -164,7 +164,7 @@ public final class Dispatcher {
 
   /** Starts one queued request. If levels compete for seats, the one with the lowest {@link #load} wins. */
   private boolean startNext(long now) {
-    Claim best = null;
+    SeatClaim best = null;
     for (var level : levels.values()) {
       var next = level.queues.next();
       if (next != null && fits(next, level.seats) && (best == null || load(level) < load(best.level))) {
@@ -191,7 +191,7 @@ public final class Dispatcher {
   private synchronized void tick() {
     long now = time.nanos();
     for (var level : levels.values()) {
-      level.findStalled(now);
+      level.markStalled(now);
       for (var claim : level.queues.waiting()) {
         if (now >= claim.work.deadline()) {
           level.reject(claim, Verdict.TIME_OUT, now);
@@ -206,7 +206,7 @@ public final class Dispatcher {
   /** Reads a consistent state of all levels. */
   synchronized <T> T inspect(Function<Collection<Level>, T> reader) {
     long now = time.nanos();
-    levels.values().forEach(level -> level.findStalled(now));
+    levels.values().forEach(level -> level.markStalled(now));
     return reader.apply(levels.values());
   }
 }

@@ -21,14 +21,14 @@ final class FairQueues {
   private static final long ESTIMATE_NANOS = Duration.ofMillis(3).toNanos();
 
   private final Map<Integer, Queue> queues = new TreeMap<>();
-  private final Map<Claim, Queue> places = new HashMap<>();
+  private final Map<SeatClaim, Queue> queueOfClaim = new HashMap<>();
   private long virtualTime;
   private int size;
 
   /** One queue, and the requests that came from it and still execute. */
   static final class Queue {
     final int index;
-    final ArrayDeque<Claim> waiting = new ArrayDeque<>();
+    final ArrayDeque<SeatClaim> waiting = new ArrayDeque<>();
     int executing;
     int seats;
     private long virtualStart;
@@ -46,12 +46,12 @@ final class FairQueues {
     return queues.values();
   }
 
-  List<Claim> waiting() {
+  List<SeatClaim> waiting() {
     return queues.values().stream().flatMap(queue -> queue.waiting.stream()).toList();
   }
 
   /** Adds to the shortest of the flow's queues; false if that is full. */
-  boolean offer(Claim claim, LevelSpec spec) {
+  boolean offer(SeatClaim claim, LevelSpec spec) {
     var flow = claim.work.flow();
     var dealer = new SplittableRandom(((long) flow.schema().hashCode() << 32) + flow.distinguisher().hashCode());
     var hand = new HashSet<Integer>();
@@ -60,10 +60,10 @@ final class FairQueues {
     while (length > 0 && hand.size() < Math.clamp(spec.handSize(), 1, spec.queues())) {
       int index = dealer.nextInt(spec.queues());
       var queue = queues.get(index);
-      int there = queue == null ? 0 : queue.waiting.size();
-      if (hand.add(index) && there < length) {
+      int queued = queue == null ? 0 : queue.waiting.size();
+      if (hand.add(index) && queued < length) {
         shortest = index;
-        length = there;
+        length = queued;
       }
     }
     if (length >= spec.queueLengthLimit()) {
@@ -74,13 +74,13 @@ final class FairQueues {
       queue.virtualStart = Math.max(queue.virtualStart, virtualTime);
     }
     queue.waiting.add(claim);
-    places.put(claim, queue);
+    queueOfClaim.put(claim, queue);
     size++;
     return true;
   }
 
   /** Returns the request to start next, or null if none waits. */
-  @Nullable Claim next() {
+  @Nullable SeatClaim next() {
     Queue best = null;
     for (var queue : queues.values()) {
       if (!queue.waiting.isEmpty() && (best == null || isBefore(queue, best))) {
@@ -97,8 +97,8 @@ final class FairQueues {
   }
 
   /** Records that the request has started. Like the methods below, it ignores requests that were never queued. */
-  void started(Claim claim) {
-    var queue = size == 0 ? null : places.get(claim);
+  void started(SeatClaim claim) {
+    var queue = size == 0 ? null : queueOfClaim.get(claim);
     if (queue != null) {
       queue.waiting.remove(claim);
       size--;
@@ -109,8 +109,8 @@ final class FairQueues {
     }
   }
 
-  void ended(Claim claim, long tookNanos) {
-    var queue = places.isEmpty() ? null : places.remove(claim);
+  void ended(SeatClaim claim, long tookNanos) {
+    var queue = queueOfClaim.isEmpty() ? null : queueOfClaim.remove(claim);
     if (queue != null) {
       queue.virtualStart += claim.width * (tookNanos - ESTIMATE_NANOS);
       queue.executing--;
@@ -119,8 +119,8 @@ final class FairQueues {
     }
   }
 
-  void withdraw(Claim claim) {
-    var queue = places.remove(claim);
+  void withdraw(SeatClaim claim) {
+    var queue = queueOfClaim.remove(claim);
     if (queue != null) {
       queue.waiting.remove(claim);
       size--;

@@ -13,8 +13,8 @@ public record Flow(String schema, String level, String distinguisher, String sch
   public static final String EXEMPT = "exempt";
   public static final String CATCH_ALL = "catch-all";
 
-  private static final String NOBODY = "00000000-0000-0000-0000-000000000000";
+  private static final String NIL_UID = "00000000-0000-0000-0000-000000000000";
 
   /** The flow of requests that were not classified. */
-  public static final Flow NONE = new Flow("", "", "", NOBODY, NOBODY);
+  public static final Flow NONE = new Flow("", "", "", NIL_UID, NIL_UID);
 }

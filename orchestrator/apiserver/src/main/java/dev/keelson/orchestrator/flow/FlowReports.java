@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 /** Provides the metrics and debug pages of flow control, with kube-apiserver's names. Thread-safe. */
 public record FlowReports(Dispatcher dispatcher, Pacer pacer, FlowClock time) {
   private static final String METRIC = "apiserver_flowcontrol_";
-  private static final String PAGE = "/debug/api_priority_and_fairness/";
+  private static final String DEBUG_PATH = "/debug/api_priority_and_fairness/";
 
   public List<Family> families() {
     return List.of(
-        ofFlows("dispatched_requests_total", Kind.COUNTER, "Requests that were started.", flow -> flow.dispatched),
-        ofFlows("current_inqueue_requests", Kind.GAUGE, "Requests that wait in queues.", flow -> flow.waiting),
-        ofFlows("current_executing_requests", Kind.GAUGE, "Requests that occupy seats.", flow -> flow.executing),
-        ofFlows("current_executing_seats", Kind.GAUGE, "Occupied seats.", flow -> flow.seats),
+        flowFamily("dispatched_requests_total", Kind.COUNTER, "Requests that were started.", flow -> flow.dispatched),
+        flowFamily("current_inqueue_requests", Kind.GAUGE, "Requests that wait in queues.", flow -> flow.waiting),
+        flowFamily("current_executing_requests", Kind.GAUGE, "Requests that occupy seats.", flow -> flow.executing),
+        flowFamily("current_executing_seats", Kind.GAUGE, "Occupied seats.", flow -> flow.seats),
         Family.labelled(METRIC + "rejected_requests_total", Kind.COUNTER, "Rejected requests, by reason.",
             () -> byFlow("reason", flow -> flow.rejected.entrySet().stream()
                 .collect(Collectors.toMap(each -> each.getKey().reason(), each -> (double) each.getValue())))),
@@ -32,17 +32,17 @@ public record FlowReports(Dispatcher dispatcher, Pacer pacer, FlowClock time) {
             () -> byFlow("execute", flow -> Map.of("true", flow.waitsOfAdmitted, "false", flow.waitsOfRejected))),
         Family.durations(METRIC + "request_execution_seconds", "Time for which requests occupied seats.",
             () -> this.<Durations>byFlow("", flow -> Map.of("", flow.executions))),
-        ofLevels("nominal_limit_seats", "Seats that a level can always use.", level -> level.nominal),
-        ofLevels("lower_limit_seats", "Seats that a level never lends.", level -> level.nominal - level.lendable),
-        ofLevels("upper_limit_seats", "Seats that a level may use with borrowed ones.", level -> level.upper),
-        ofLevels("current_limit_seats", "Seats that a level may use now.", dispatcher::limit),
+        levelFamily("nominal_limit_seats", "Seats that a level can always use.", level -> level.nominal),
+        levelFamily("lower_limit_seats", "Seats that a level never lends.", level -> level.nominal - level.lendable),
+        levelFamily("upper_limit_seats", "Seats that a level may use with borrowed ones.", level -> level.upper),
+        levelFamily("current_limit_seats", "Seats that a level may use now.", dispatcher::limit),
         Family.gauge("keelson_pacing_clients", "Clients that are paced now.", () -> pacer.pacedClients().size()),
         Family.counter("keelson_pacing_requests_total", "Requests that were paced.", pacer::pacedRequests),
         Family.counter("keelson_pacing_rejected_requests_total",
             "Requests of paced clients that were rejected or cancelled while they waited.", pacer::rejectedRequests));
   }
 
-  private Family ofFlows(String name, Kind kind, String help, ToDoubleFunction<FlowCounts> value) {
+  private Family flowFamily(String name, Kind kind, String help, ToDoubleFunction<FlowCounts> value) {
     return Family.labelled(METRIC + name, kind, help, () -> byFlow("", flow -> Map.of("", value.applyAsDouble(flow))));
   }
 
@@ -63,25 +63,27 @@ public record FlowReports(Dispatcher dispatcher, Pacer pacer, FlowClock time) {
     });
   }
 
-  private Family ofLevels(String name, String help, ToDoubleFunction<Level> value) {
+  private Family levelFamily(String name, String help, ToDoubleFunction<Level> value) {
     return Family.labelled(METRIC + name, Kind.GAUGE, help, () -> dispatcher.inspect(levels -> levels.stream()
         .collect(Collectors.toMap(level -> Map.of("priority_level", level.name), value::applyAsDouble))));
   }
 
   /** Returns the plain-text debug pages, by path. */
-  public Map<String, Supplier<String>> pages() {
+  public Map<String, Supplier<String>> debugEndpoints() {
     return Map.of(
-        PAGE + "dump_priority_levels", () -> ofEachLevel("PriorityLevelName, ActiveQueues, IsIdle, IsQuiescing,"
+        DEBUG_PATH + "dump_priority_levels", () -> levelTable("PriorityLevelName, ActiveQueues, IsIdle, IsQuiescing,"
             + " WaitingRequests, ExecutingRequests, DispatchedRequests, RejectedRequests, TimedoutRequests,"
             + " CancelledRequests", level -> Stream.of(summary(level))),
-        PAGE + "dump_queues", () -> ofEachLevel(
+        DEBUG_PATH + "dump_queues", () -> levelTable(
             "PriorityLevelName, Index, PendingRequests, ExecutingRequests, SeatsInUse",
             level -> level.queues.active().stream()
                 .map(queue -> List.of(level.name, queue.index, queue.waiting.size(), queue.executing, queue.seats))),
-        PAGE + "dump_requests", () -> ofEachLevel("PriorityLevelName, FlowSchemaName, QueueIndex, RequestIndexInQueue,"
+        DEBUG_PATH + "dump_requests",
+            () -> levelTable("PriorityLevelName, FlowSchemaName, QueueIndex, RequestIndexInQueue,"
             + " FlowDistingsher, WaitedMilliseconds, InitialSeats, UserName, Verb, APIPath",
             level -> level.queues.active().stream().flatMap(this::requests)),
-        PAGE + "dump_paced_clients", () -> table("UserName, FlowSchemaName, WaitingRequests", pacer.pacedClients()));
+        DEBUG_PATH + "dump_paced_clients",
+            () -> table("UserName, FlowSchemaName, WaitingRequests", pacer.pacedClients()));
   }
 
   private static List<Object> summary(Level level) {
@@ -106,7 +108,7 @@ public record FlowReports(Dispatcher dispatcher, Pacer pacer, FlowClock time) {
     return rows.stream();
   }
 
-  private String ofEachLevel(String head, Function<Level, Stream<List<Object>>> rows) {
+  private String levelTable(String head, Function<Level, Stream<List<Object>>> rows) {
     return table(head, dispatcher.inspect(levels -> levels.stream().flatMap(rows).toList()));
   }
 

@@ -53,7 +53,7 @@ public final class FlowSchemas {
   }
 
   /** Classifies a request. Skips schemas whose level does not exist. */
-  public Flow of(User user, RequestInfo request) {
+  public Flow classify(User user, RequestInfo request) {
     for (var schema : ordered.get()) {
       var level = levels.get(schema.level());
       if (level != null && schema.matches(user, request)) {

@@ -9,7 +9,7 @@ package dev.keelson.orchestrator.flow;
  */
 public record FlowSettings(boolean fairness, boolean pacing, int readsMax, int writesMax) {
   /** kube-apiserver's defaults. */
-  public static final FlowSettings USUAL = new FlowSettings(true, true, 400, 200);
+  public static final FlowSettings DEFAULT = new FlowSettings(true, true, 400, 200);
 
   /** Returns the total of seats that the priority levels share. */
   public int seats() {

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.flow;
 
-import dev.keelson.orchestrator.flow.Claim.State;
+import dev.keelson.orchestrator.flow.SeatClaim.State;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -31,7 +31,7 @@ final class Level {
   int stalledSeats;
 
   /** The executing requests that have not stalled, oldest first. */
-  private final SequencedSet<Claim> recent = new LinkedHashSet<>();
+  private final SequencedSet<SeatClaim> recent = new LinkedHashSet<>();
   private final Map<Flow, Integer> stalled = new HashMap<>();
 
   Level(String name, LevelSpec spec) {
@@ -40,7 +40,7 @@ final class Level {
   }
 
   /** Computes the limits with kube-apiserver's formulas. */
-  void share(int serverSeats, long allShares) {
+  void computeLimits(int serverSeats, long allShares) {
     nominal = allShares == 0 ? 0 : (int) Math.ceilDiv((long) serverSeats * spec.shares(), allShares);
     lendable = (int) percent(spec.lendablePercent());
     long borrowable = spec.borrowingPercent().isPresent() ? percent(spec.borrowingPercent().getAsInt()) : serverSeats;
@@ -77,13 +77,13 @@ final class Level {
    * Whether the request may use the seats of stalled ones, which may be waiting for this very request. A flow cannot
    * exceed its limit this way with more writes or large lists.
    */
-  boolean mayReplaceStalled(Claim claim) {
+  boolean mayReplaceStalled(SeatClaim claim) {
     return stalledSeats > 0
         && ((claim.width == 1 && !claim.work.isWrite()) || !stalled.containsKey(claim.work.flow()));
   }
 
   /** Adds the request to a queue, or rejects it. */
-  void enqueue(Claim claim, long now) {
+  void enqueue(SeatClaim claim, long now) {
     if (spec.queues() == 0) {
       reject(claim, Verdict.CONCURRENCY_LIMIT, now);
     } else if (!queues.offer(claim, spec)) {
@@ -91,7 +91,7 @@ final class Level {
     }
   }
 
-  void start(Claim claim, long now) {
+  void start(SeatClaim claim, long now) {
     queues.started(claim);
     claim.state = State.EXECUTING;
     claim.started = now;
@@ -103,7 +103,7 @@ final class Level {
     claim.verdict().complete(Verdict.ADMITTED);
   }
 
-  void reject(Claim claim, Verdict why, long now) {
+  void reject(SeatClaim claim, Verdict why, long now) {
     queues.withdraw(claim);
     claim.state = State.ENDED;
     claim.counts.waiting--;
@@ -112,7 +112,7 @@ final class Level {
     claim.verdict().complete(why);
   }
 
-  void end(Claim claim, long now) {
+  void end(SeatClaim claim, long now) {
     if (claim.state == State.STALLED) {
       stalledSeats -= claim.width;
       stalled.computeIfPresent(claim.work.flow(), (_, count) -> count == 1 ? null : count - 1);
@@ -125,7 +125,7 @@ final class Level {
   }
 
   /** Marks slow requests as stalled. A watch loses its seats instead: its client may never read the initial events. */
-  void findStalled(long now) {
+  void markStalled(long now) {
     while (!recent.isEmpty() && now - recent.getFirst().started >= STALL_NANOS) {
       var claim = recent.removeFirst();
       if (claim.work.isWatch()) {
@@ -138,7 +138,7 @@ final class Level {
     }
   }
 
-  private void count(Claim claim, int change) {
+  private void count(SeatClaim claim, int change) {
     executing += change;
     seats += change * claim.width;
     claim.counts.executing += change;

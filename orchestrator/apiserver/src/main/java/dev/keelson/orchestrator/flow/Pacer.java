@@ -34,7 +34,7 @@ public final class Pacer {
   static final int LANES_PER_READ = 4;
 
   /** A lane stays idle this many times as long as its request took. */
-  static final int REST_FACTOR = 2;
+  static final int IDLE_FACTOR = 2;
 
   /** A lane is free after this time at the latest: its request may be waiting for a webhook that calls back. */
   static final long HOLD_NANOS = Duration.ofMillis(10).toNanos();
@@ -58,7 +58,7 @@ public final class Pacer {
   private record Client(String user, String schema, int origin) {}
 
   private static final class Account {
-    final ArrayDeque<Turn> waiting = new ArrayDeque<>(0);
+    final ArrayDeque<PacedTicket> waiting = new ArrayDeque<>(0);
     long usage;
     long updated;
     boolean busy;
@@ -82,7 +82,7 @@ public final class Pacer {
   }
 
   /** Admits, queues or rejects a request. {@code origin} distinguishes the programs that share a user. */
-  public synchronized Ticket enter(Work work, int origin) {
+  public synchronized Ticket enter(FlowRequest work, int origin) {
     if (work.isHealthCheck()) {
       return Ticket.FREE; // A delay could get the server restarted, and a load balancer is no reason to pace others.
     }
@@ -94,9 +94,9 @@ public final class Pacer {
     }
     account.charge(0, now);
     if (!account.busy) {
-      noteQuiet(work, now);
+      recordQuiet(work, now);
     }
-    var turn = new Turn(account, work, now);
+    var turn = new PacedTicket(account, work, now);
     if (account.waiting.size() >= WAITING_MAX) {
       reject(turn, Verdict.QUEUE_FULL);
     } else {
@@ -107,13 +107,13 @@ public final class Pacer {
   }
 
   /** Records a request of a client that is never paced itself, so that busy clients are paced in its favour. */
-  public synchronized void note(Work work) {
+  public synchronized void recordUnpaced(FlowRequest work) {
     if (!work.isHealthCheck()) {
-      noteQuiet(work, time.nanos());
+      recordQuiet(work, time.nanos());
     }
   }
 
-  private void noteQuiet(Work work, long now) {
+  private void recordQuiet(FlowRequest work, long now) {
     lastQuietRequest = now;
     if (work.user().isIn(Names.NODES)) {
       lastNodeRequest = now;
@@ -141,7 +141,7 @@ public final class Pacer {
     }
   }
 
-  private void reject(Turn turn, Verdict why) {
+  private void reject(PacedTicket turn, Verdict why) {
     rejected++;
     turn.verdict.complete(why);
   }
@@ -168,17 +168,17 @@ public final class Pacer {
   }
 
   /** Guarded by the pacer's lock. */
-  private final class Turn implements Ticket {
+  private final class PacedTicket implements Ticket {
     private final CompletableFuture<Verdict> verdict = new CompletableFuture<>();
     private final Account account;
-    private final Work work;
+    private final FlowRequest work;
     private final long arrived;
     private Runnable cancelExpiry = () -> { };
     private long started;
     private int held;
     private boolean closed;
 
-    Turn(Account account, Work work, long now) {
+    PacedTicket(Account account, FlowRequest work, long now) {
       this.account = account;
       this.work = work;
       this.arrived = now;
@@ -233,10 +233,10 @@ public final class Pacer {
         long now = time.nanos();
         long weight = Math.min(WEIGHT_MAX, 1 + (work.bytes() >> 20));
         account.charge(Math.min(CHARGE_MAX_NANOS, now - arrived) * weight, now);
-        long rest = (now - started) * REST_FACTOR;
-        if (held > 0 && now + rest < started + holdNanos()) {
+        long idleNanos = (now - started) * IDLE_FACTOR;
+        if (held > 0 && now + idleNanos < started + holdNanos()) {
           cancelExpiry.run();
-          var _ = time.after(rest, this::release);
+          var _ = time.after(idleNanos, this::release);
         }
       }
     }

@@ -44,11 +44,11 @@ public record HistoryKey(long millis, ObjectName object, String id, int bytes) {
     return "0".repeat(Math.max(0, TIME_DIGITS - digits.length())) + digits;
   }
 
-  String ofRecord() {
+  String recordKey() {
     return CHANGES + path();
   }
 
-  String ofReplaced() {
+  String replacedKey() {
     return OBJECTS + path();
   }
 

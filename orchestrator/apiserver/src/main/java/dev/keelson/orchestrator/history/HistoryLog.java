@@ -7,8 +7,8 @@ import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.ObjectStore;
-import dev.keelson.orchestrator.storage.PageAnswer;
 import dev.keelson.orchestrator.storage.PageQuery;
+import dev.keelson.orchestrator.storage.PageResult;
 import dev.keelson.orchestrator.storage.StoreRefusals;
 import dev.keelson.orchestrator.storage.Stored;
 import dev.keelson.orchestrator.storage.Swap;
@@ -50,7 +50,7 @@ public record HistoryLog(ObjectStore store) {
 
   private void forEach(String prefix, String first, Consumer<Stored> visitor) {
     var from = first;
-    while (store.page(new PageQuery(prefix, from, PAGE_ROWS, 0)) instanceof PageAnswer.Page page) {
+    while (store.page(new PageQuery(prefix, from, PAGE_ROWS, 0)) instanceof PageResult.Page page) {
       page.objects().forEach(visitor);
       if (!page.more()) {
         return;
@@ -61,7 +61,7 @@ public record HistoryLog(ObjectStore store) {
 
   /** The version that a change has replaced or deleted; empty if it is not stored, or cannot be decrypted. */
   public Optional<ObjectNode> replaced(HistoryKey key) {
-    return store.get(key.ofReplaced()).object().filter(stored -> stored.value().length > 0).map(StoredObjects::tree);
+    return store.get(key.replacedKey()).object().filter(stored -> stored.value().length > 0).map(StoredObjects::tree);
   }
 
   /** Returns the time since which the history is complete; empty until a server has started it. */
@@ -84,10 +84,10 @@ public record HistoryLog(ObjectStore store) {
     }
     var value = Long.toString(millis).getBytes(US_ASCII);
     try {
-      return store.hasSpare(value.length)
-          && store.replace(SINCE, value, known.map(Stored::revision).orElse(0L)) instanceof Swap.Made;
+      return store.hasSpareQuota(value.length)
+          && store.replace(SINCE, value, known.map(Stored::revision).orElse(0L)) instanceof Swap.Succeeded;
     } catch (Refusal refusal) {
-      if (StoreRefusals.isUnfit(refusal)) {
+      if (StoreRefusals.maySucceedInPart(refusal)) {
         return false;
       }
       throw refusal;
@@ -103,7 +103,7 @@ public record HistoryLog(ObjectStore store) {
 
   /** Throws if the disk is nearly full. Deleting would not help: the store keeps a copy until the next compaction. */
   void requireDisk() {
-    if (store.isDiskShort()) {
+    if (store.isDiskNearlyFull()) {
       throw Refusals.unavailable("the disk of this server is nearly full");
     }
   }

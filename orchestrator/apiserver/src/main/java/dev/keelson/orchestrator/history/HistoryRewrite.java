@@ -22,11 +22,11 @@ public final class HistoryRewrite {
 
   private HistoryRewrite() {}
 
-  /** Starts a worker that repeats {@link #all} until it succeeds. */
+  /** Starts a worker that repeats {@link #rewriteAll} until it succeeds. */
   public static Worker start(ObjectStore store) {
     return Workers.SYSTEM.named("history-rewrite").retryAfter(RETRY_PAUSE).start(() -> {
       try {
-        all(store);
+        rewriteAll(store);
         return Next.done();
       } catch (Refusal refusal) {
         LOG.info("Failed to encrypt the history of objects with the current key; will retry: {}", refusal.text());
@@ -36,7 +36,7 @@ public final class HistoryRewrite {
   }
 
   /** Rewrites all entries, through a store that decrypts. */
-  public static void all(ObjectStore store) {
+  public static void rewriteAll(ObjectStore store) {
     var skipped = new AtomicInteger();
     new HistoryLog(store).forEach(0, stored -> skipped.addAndGet(rewrite(store, stored) ? 0 : 1));
     if (skipped.get() > 0) {
@@ -44,8 +44,10 @@ public final class HistoryRewrite {
     }
   }
 
-  /** Rewrites some entries from the key {@code from} on, and returns where to continue. Finish with {@link #all}. */
-  public static Optional<String> page(ObjectStore store, String from) {
+  /**
+   * Rewrites some entries from the key {@code from} on, and returns where to continue. Finish with {@link #rewriteAll}.
+   */
+  public static Optional<String> rewritePage(ObjectStore store, String from) {
     return StoreScan.page(store, HistoryKey.CHANGES, from, stored -> rewrite(store, stored));
   }
 
@@ -55,7 +57,7 @@ public final class HistoryRewrite {
       return true;
     }
     var replaced =
-        HistoryKey.parse(record.key()).flatMap(key -> store.get(key.ofReplaced()).object()).filter(Stored::isStale);
+        HistoryKey.parse(record.key()).flatMap(key -> store.get(key.replacedKey()).object()).filter(Stored::isStale);
     if (record.value().length == 0 || replaced.filter(stored -> stored.value().length == 0).isPresent()) {
       return false;
     }
@@ -68,12 +70,12 @@ public final class HistoryRewrite {
   private static void replace(ObjectStore store, Stored stored, byte[] value) {
     new HistoryLog(store).requireDisk();
     try {
-      if (store.hasSpare(value.length)) {
+      if (store.hasSpareQuota(value.length)) {
         store.replace(stored.key(), value, stored.revision());
         return;
       }
     } catch (Refusal refusal) {
-      if (!StoreRefusals.isUnfit(refusal)) {
+      if (!StoreRefusals.maySucceedInPart(refusal)) {
         throw refusal;
       }
     }

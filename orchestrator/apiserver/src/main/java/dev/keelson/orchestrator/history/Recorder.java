@@ -50,22 +50,22 @@ public final class Recorder implements ChangeLog {
     var id = change.old().map(Metadata::resourceVersion)
         .orElseGet(() -> Integer.toHexString(Metadata.uid(object).hashCode()));
     var key = new HistoryKey(clock.millis(), ObjectName.of(change.resource(), object), id, bytes);
-    if (!store.hasSpare(change.bytes() + bytes)) {
-      return unrecorded(key, transaction, "less than a quarter of the store's quota is free");
+    if (!store.hasSpareQuota(change.bytes() + bytes)) {
+      return writeUnrecorded(key, transaction, "less than a quarter of the store's quota is free");
     }
     boolean fits = change.bytes() + bytes <= TRANSACTION_BYTES_MAX;
-    var attachments = new ArrayList<>(List.of(new Attachment(key.ofRecord(), record)));
-    replaced.filter(_ -> fits).ifPresent(value -> attachments.add(new Attachment(key.ofReplaced(), value)));
+    var attachments = new ArrayList<>(List.of(new Attachment(key.recordKey(), record)));
+    replaced.filter(_ -> fits).ifPresent(value -> attachments.add(new Attachment(key.replacedKey(), value)));
     Swap swap;
     try {
       swap = transaction.apply(attachments);
     } catch (Refusal refusal) {
-      if (!StoreRefusals.isUnfit(refusal)) {
+      if (!StoreRefusals.maySucceedInPart(refusal)) {
         throw refusal;
       }
-      return unrecorded(key, transaction, refusal.text());
+      return writeUnrecorded(key, transaction, refusal.text());
     }
-    if (swap instanceof Swap.Made) {
+    if (swap instanceof Swap.Succeeded) {
       replaced.filter(_ -> !fits).ifPresent(value -> putSeparately(key, value));
       trimmer.added(key);
     }
@@ -94,9 +94,9 @@ public final class Recorder implements ChangeLog {
     return new ChangeRecord(0, operation, change.author(), result.orElseThrow(), replaced);
   }
 
-  private Swap unrecorded(HistoryKey key, Function<List<Attachment>, Swap> transaction, String cause) {
+  private Swap writeUnrecorded(HistoryKey key, Function<List<Attachment>, Swap> transaction, String cause) {
     var swap = transaction.apply(List.of());
-    if (swap instanceof Swap.Made) {
+    if (swap instanceof Swap.Succeeded) {
       trimmer.missed(key, cause);
     }
     return swap;
@@ -104,7 +104,7 @@ public final class Recorder implements ChangeLog {
 
   private void putSeparately(HistoryKey key, byte[] replaced) {
     try {
-      var _ = store.create(key.ofReplaced(), replaced);
+      var _ = store.create(key.replacedKey(), replaced);
     } catch (Refusal refusal) {
       trimmer.missed(key, refusal.text());
     }

@@ -96,13 +96,13 @@ public final class Trimmer implements AutoCloseable {
     }
   }
 
-  void round() {
+  void trimOnce() {
     var now = clock.instant();
     begin();
     count(now);
     log.requireDisk();
     // A store that is nearly full needs the space for objects.
-    long allowed = settings.isOn() && log.store().hasSpare(0) ? bytesMax() : 0;
+    long allowed = settings.isOn() && log.store().hasSpareQuota(0) ? bytesMax() : 0;
     long excess = bytesBySecond.values().stream().mapToLong(Long::longValue).sum() - allowed;
     long expired = now.minus(settings.retention()).getEpochSecond();
     long batch = 0;
@@ -202,7 +202,7 @@ public final class Trimmer implements AutoCloseable {
   /** With the history off, one round deletes what is left of it. */
   private Next trim() {
     try {
-      round();
+      trimOnce();
       return settings.isOn() ? Next.after(INTERVAL) : Next.done();
     } catch (Refusal refusal) {
       LOG.info("Failed to trim the history of objects; will retry: {}", refusal.text());

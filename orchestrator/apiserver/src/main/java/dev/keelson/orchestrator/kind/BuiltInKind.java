@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.rules.check.KindRules;
 import dev.keelson.orchestrator.selector.SelectableFields;
-import dev.keelson.orchestrator.table.Tables;
+import dev.keelson.orchestrator.table.TableConverter;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Everything that is specific to a built-in kind, except its fields (kube-schema.tsv) and its paths (resources.tsv).
- * {@link EveryKind} has one for each.
+ * {@link KindCatalog} has one for each.
  *
  * @param group empty for the core group
  * @param defaults the defaults of the storage version
@@ -28,7 +28,7 @@ public record BuiltInKind(
     Defaults defaults,
     KindRules<?> rules,
     SelectableFields fields,
-    Tables table,
+    TableConverter table,
     Strategy<?> strategy,
     List<OtherVersion> others) {
   static final Consumer<ApiObject> NO_DEFAULTS = _ -> {};
@@ -38,15 +38,15 @@ public record BuiltInKind(
 
   /** Describes a kind in its storage version; {@link #version} adds further versions. */
   static <T extends ApiObject> BuiltInKind kind(
-      ObjectType<T> type, Consumer<? super T> defaults, KindRules<?> rules, SelectableFields fields, Tables table,
-      Strategy<? super T> strategy) {
+      ObjectType<T> type, Consumer<? super T> defaults, KindRules<?> rules, SelectableFields fields,
+      TableConverter table, Strategy<? super T> strategy) {
     return new BuiltInKind(
         type.group(), type.kind(), Defaults.of(type, defaults::accept), rules, fields, table, strategy, List.of());
   }
 
   /** Describes a kind without defaults, validation or strategy of its own. */
   static BuiltInKind plain(String group, String kind) {
-    return new BuiltInKind(group, kind, Defaults.NONE, KindRules.NONE, SelectableFields.NAMES, Tables.PLAIN,
+    return new BuiltInKind(group, kind, Defaults.NONE, KindRules.NONE, SelectableFields.NAMES, TableConverter.PLAIN,
         Strategy.PLAIN, List.of());
   }
 
@@ -67,14 +67,14 @@ public record BuiltInKind(
 
   /** Looks up a kind. An unknown kind gets no special behaviour. */
   public static BuiltInKind of(String group, String kind) {
-    return EveryKind.find(group, kind).orElseGet(() -> plain(group, kind));
+    return KindCatalog.find(group, kind).orElseGet(() -> plain(group, kind));
   }
 
   public static BuiltInKind of(Resource resource) {
     return of(resource.group(), resource.kind());
   }
 
-  public void fillIn(String version, ObjectNode object) {
+  public void applyDefaults(String version, ObjectNode object) {
     for (var other : others) {
       if (other.version.equals(new GroupVersion(group, version))) {
         other.defaults.apply(object);

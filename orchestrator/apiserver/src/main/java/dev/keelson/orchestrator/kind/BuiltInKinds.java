@@ -17,14 +17,14 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
 import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
 import dev.keelson.orchestrator.user.User;
-import dev.keelson.orchestrator.verb.Kinds;
+import dev.keelson.orchestrator.verb.KindStrategies;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Applies defaults, strategies, validation and warnings to built-in objects, by their {@link BuiltInKind}. */
-public final class BuiltInKinds implements Kinds {
+public final class BuiltInKinds implements KindStrategies {
   private final Release release;
   private final Rules rules;
 
@@ -35,7 +35,7 @@ public final class BuiltInKinds implements Kinds {
 
   @Override
   public void defaults(Resource resource, ObjectNode object) {
-    ReleaseDefaults.fillIn(resource, object, release);
+    ReleaseDefaults.apply(resource, object, release);
   }
 
   @Override
@@ -61,18 +61,19 @@ public final class BuiltInKinds implements Kinds {
           StatusUpdates.approval(CertificateSigningRequest.of(object), CertificateSigningRequest.of(old), now.get());
       case "CertificateSigningRequest/status" -> StatusUpdates.signingRequest(
           CertificateSigningRequest.of(object), CertificateSigningRequest.of(old), now.get());
-      case "DaemonSet/status" -> TemplateGeneration.keep(DaemonSet.of(object), DaemonSet.of(old));
+      case "DaemonSet/status" -> TemplateGeneration.onStatusUpdate(DaemonSet.of(object), DaemonSet.of(old));
       case "Deployment/status", "ReplicaSet/status" ->
-          OffFeatures.dropOfReplicaStatus(ReplicaSet.of(object), ReplicaSet.of(old), release);
+          DisabledFields.dropFromReplicaStatus(ReplicaSet.of(object), ReplicaSet.of(old), release);
       case "VolumeAttachment/status" ->
-          OffFeatures.dropOfAttachmentStatus(VolumeAttachment.of(object), VolumeAttachment.of(old), release);
+          DisabledFields.dropFromAttachmentStatus(VolumeAttachment.of(object), VolumeAttachment.of(old), release);
       case "PersistentVolume/status" ->
           StatusUpdates.persistentVolume(PersistentVolume.of(object), PersistentVolume.of(old), now.get());
-      case "ResourceClaim/status" -> DeviceKinds.claimStatus(ResourceClaim.of(object), ResourceClaim.of(old), release);
-      case "Node/status" -> OffFeatures.dropOfNodeStatus(Node.of(object), Node.of(old), release);
-      case "Pod/status" -> PodStrategy.status(Pod.of(object), Pod.of(old), release);
-      case "Pod/binding" -> PodStrategy.binding(Pod.of(object), Pod.of(old), release);
-      case "Pod/resize" -> PodStrategy.resize(Pod.of(object), Pod.of(old), release);
+      case "ResourceClaim/status" -> DeviceKinds.prepareClaimStatus(ResourceClaim.of(object), ResourceClaim.of(old),
+          release);
+      case "Node/status" -> DisabledFields.dropFromNodeStatus(Node.of(object), Node.of(old), release);
+      case "Pod/status" -> PodStrategy.prepareStatus(Pod.of(object), Pod.of(old), release);
+      case "Pod/binding" -> PodStrategy.prepareBinding(Pod.of(object), Pod.of(old), release);
+      case "Pod/resize" -> PodStrategy.prepareResize(Pod.of(object), Pod.of(old), release);
       default -> { }
     }
   }
@@ -85,9 +86,9 @@ public final class BuiltInKinds implements Kinds {
   }
 
   private List<FieldError> checkCreate(Rules checks, Resource resource, ObjectNode object) {
-    var errors = and(checks.create(BuiltInKind.of(resource).rules(), resource.namespaced(), object),
-        beyondRules(resource, object, MissingNode.getInstance()));
-    return and(errors, checks.addresses(resource.kind(), "", object, MissingNode.getInstance()));
+    var errors = and(checks.validateCreate(BuiltInKind.of(resource).rules(), resource.namespaced(), object),
+        strategyErrors(resource, object, MissingNode.getInstance()));
+    return and(errors, checks.validateAddresses(resource.kind(), "", object, MissingNode.getInstance()));
   }
 
   /** Whether a controller created it from a template. Legacy rules then suffice, so old workloads keep running. */
@@ -99,7 +100,7 @@ public final class BuiltInKinds implements Kinds {
 
   /** Events of events.k8s.io have stricter rules than the core events as which they are stored. */
   @Override
-  public Resource validating(Resource requested, Resource resource) {
+  public Resource validationResource(Resource requested, Resource resource) {
     return requested.group().equals("events.k8s.io") ? requested : resource;
   }
 
@@ -117,27 +118,27 @@ public final class BuiltInKinds implements Kinds {
   public List<FieldError> checkUpdate(Resource resource, String subresource, ObjectNode object, ObjectNode old) {
     var kind = BuiltInKind.of(resource);
     List<FieldError> errors = switch (subresource) {
-      case "" -> and(rules.update(kind.rules(), object, old), beyondRules(resource, object, old));
-      case "status" -> rules.status(kind.rules(), object, old);
-      case "approval" -> rules.approval(object, old);
-      case "ephemeralcontainers" -> rules.ephemeralContainers(object, old);
-      case "resize" -> rules.resize(object, old);
+      case "" -> and(rules.validateUpdate(kind.rules(), object, old), strategyErrors(resource, object, old));
+      case "status" -> rules.validateStatus(kind.rules(), object, old);
+      case "approval" -> rules.validateApproval(object, old);
+      case "ephemeralcontainers" -> rules.validateEphemeralContainers(object, old);
+      case "resize" -> rules.validateResize(object, old);
       default -> List.of();
     };
-    return and(errors, rules.addresses(resource.kind(), subresource, object, old));
+    return and(errors, rules.validateAddresses(resource.kind(), subresource, object, old));
   }
 
   @Override
   public void warn(Resource resource, ObjectNode object, JsonNode old, Consumer<String> warnings) {
-    Warnings.of(resource, object, old, release, warnings);
+    Warnings.emit(resource, object, old, release, warnings);
   }
 
   @Override
   public void warnOfStatus(Resource resource, ObjectNode object, Consumer<String> warnings) {
-    Warnings.ofStatus(resource, object, release, warnings);
+    Warnings.emitForStatus(resource, object, release, warnings);
   }
 
-  private List<FieldError> beyondRules(Resource resource, ObjectNode object, JsonNode old) {
+  private List<FieldError> strategyErrors(Resource resource, ObjectNode object, JsonNode old) {
     return BuiltInKind.of(resource).strategy().errors(object, old, release);
   }
 

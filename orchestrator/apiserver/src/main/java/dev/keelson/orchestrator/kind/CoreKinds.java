@@ -23,7 +23,7 @@ import dev.keelson.orchestrator.table.EventColumns;
 import dev.keelson.orchestrator.table.NetworkColumns;
 import dev.keelson.orchestrator.table.PodColumns;
 import dev.keelson.orchestrator.table.StorageColumns;
-import dev.keelson.orchestrator.table.Tables;
+import dev.keelson.orchestrator.table.TableConverter;
 import dev.keelson.orchestrator.table.WorkloadColumns;
 import dev.keelson.orchestrator.types.core.v1.Binding;
 import dev.keelson.orchestrator.types.core.v1.ComponentStatus;
@@ -44,12 +44,12 @@ import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
 import java.util.List;
 
-/** The kinds of the core group, {@code v1}. {@link EveryKind} lists the others. */
+/** The kinds of the core group, {@code v1}. {@link KindCatalog} lists the others. */
 final class CoreKinds {
 
   static final List<BuiltInKind> ALL = List.of(
       kind(Binding.TYPE, NO_DEFAULTS, ConfigRules.BINDING,
-          NAMES, Tables.PLAIN, Strategy.PLAIN),
+          NAMES, TableConverter.PLAIN, Strategy.PLAIN),
       kind(ComponentStatus.TYPE, NO_DEFAULTS, KindRules.NONE,
           NAMES, CoreColumns.COMPONENT_STATUS, Strategy.PLAIN),
       kind(ConfigMap.TYPE, NO_DEFAULTS, ConfigRules.CONFIG_MAP,
@@ -64,31 +64,31 @@ final class CoreKinds {
           EventColumns.EVENT, Strategy.PLAIN)
           .version("events.k8s.io/v1", Conversion.EVENT),
       new BuiltInKind("events.k8s.io", "Event",
-          Defaults.NONE, ConfigRules.NEW_EVENT,
+          Defaults.NONE, ConfigRules.EVENTS_API_EVENT,
           SelectableFields.of("regarding.kind", "regarding.namespace", "regarding.name", "regarding.uid",
               "regarding.apiVersion", "regarding.resourceVersion", "regarding.fieldPath", "reason",
               "reportingController", "type"),
           EventColumns.EVENT,
           Strategy.PLAIN, List.of()),
       kind(LimitRange.TYPE, CoreDefaults::limitRange, ConfigRules.LIMIT_RANGE,
-          NAMES, Tables.PLAIN, Strategy.PLAIN),
+          NAMES, TableConverter.PLAIN, Strategy.PLAIN),
       kind(Namespace.TYPE, CoreDefaults::namespace, ConfigRules.NAMESPACE,
           SelectableFields.of("status.phase"), CoreColumns.NAMESPACE,
-          Strategy.of(Namespace.TYPE).create(NamespaceFinalizer::begin).update(NamespaceFinalizer::keep))
+          Strategy.of(Namespace.TYPE).create(NamespaceFinalizer::onCreate).update(NamespaceFinalizer::onUpdate))
           .withStatus(),
       kind(Node.TYPE, CoreDefaults::node, ConfigRules.NODE,
           SelectableFields.of("spec.unschedulable=false"), CoreColumns.NODE,
-          Strategy.of(Node.TYPE).create(FirstStatus::empty).without(OffFeatures::dropOfNode))
+          Strategy.of(Node.TYPE).create(InitialStatus::empty).withDropDisabled(DisabledFields::dropFromNode))
           .withStatus(),
       kind(PersistentVolumeClaim.TYPE, VolumeDefaults::claim, StorageRules.PERSISTENT_VOLUME_CLAIM,
           NAMES, StorageColumns.PERSISTENT_VOLUME_CLAIM,
-          Strategy.of(PersistentVolumeClaim.TYPE).create(FirstStatus::claim).without(OffFeatures::ofClaim))
-          .withStatus(),
+          Strategy.of(PersistentVolumeClaim.TYPE).create(InitialStatus::claim)
+          .withDropDisabled(DisabledFields::prepareClaim)).withStatus(),
       kind(PersistentVolume.TYPE, VolumeDefaults::persistentVolume, StorageRules.PERSISTENT_VOLUME,
           NAMES, StorageColumns.PERSISTENT_VOLUME,
           Strategy.of(PersistentVolume.TYPE)
-              .create(FirstStatus::persistentVolume)
-              .without(OffFeatures::dropOfVolume))
+              .create(InitialStatus::persistentVolume)
+              .withDropDisabled(DisabledFields::dropFromVolume))
           .withStatus(),
       kind(Pod.TYPE, PodDefaults::pod, PodRules.POD,
           SelectableFields.of("spec.nodeName", "spec.restartPolicy", "spec.schedulerName", "spec.serviceAccountName",
@@ -102,23 +102,23 @@ final class CoreKinds {
       kind(ReplicationController.TYPE, CoreDefaults::replicationController, WorkloadRules.REPLICATION_CONTROLLER,
           SelectableFields.of("status.replicas=0"), WorkloadColumns.REPLICATION_CONTROLLER,
           Strategy.of(ReplicationController.TYPE)
-              .create(FirstStatus::replicationController)
+              .create(InitialStatus::replicationController)
               .template(controller -> controller.spec().template()))
           .withStatus(),
       kind(ResourceQuota.TYPE, CoreDefaults::quota, ConfigRules.RESOURCE_QUOTA,
           NAMES, CoreColumns.RESOURCE_QUOTA,
-          Strategy.PLAIN.create(FirstStatus::empty))
+          Strategy.PLAIN.create(InitialStatus::empty))
           .withStatus(),
       kind(Secret.TYPE, CoreDefaults::secret, ConfigRules.SECRET,
           SelectableFields.of("type"), CoreColumns.SECRET, Strategy.PLAIN),
       kind(ServiceAccount.TYPE, NO_DEFAULTS, ConfigRules.SERVICE_ACCOUNT,
           NAMES, CoreColumns.SERVICE_ACCOUNT,
-          Strategy.of(ServiceAccount.TYPE).without(OffFeatures::dropOfAccount)),
+          Strategy.of(ServiceAccount.TYPE).withDropDisabled(DisabledFields::dropFromAccount)),
       kind(Service.TYPE, ServiceDefaults::service, NetworkRules.SERVICE,
           SelectableFields.of("spec.clusterIP", "spec.type"), NetworkColumns.SERVICE,
           Strategy.of(Service.TYPE)
               .create(CarryOver::normalize)
-              .create(FirstStatus::service)
+              .create(InitialStatus::service)
               .update(NetworkStrategies::service))
           .withStatus());
 

@@ -21,32 +21,33 @@ final class DeviceKinds {
   static final List<BuiltInKind> ALL = List.of(
       kind(DeviceClass.TYPE, DeviceDefaults::deviceClass, DeviceRules.DEVICE_CLASS,
           NAMES, DeviceColumns.NAME_AND_AGE,
-          Strategy.of(DeviceClass.TYPE).without(OffDeviceFeatures::ofClass).check(DeviceSelectors::ofClass)),
+          Strategy.of(DeviceClass.TYPE).withDropDisabled(DisabledDeviceFields::dropFromClass)
+          .check(DeviceSelectors::classErrors)),
       kind(ResourceClaim.TYPE, DeviceDefaults::claim, DeviceRules.RESOURCE_CLAIM,
           NAMES, DeviceColumns.RESOURCE_CLAIM,
           Strategy.of(ResourceClaim.TYPE)
-              .create(FirstStatus::empty)
-              .without(OffDeviceFeatures::ofClaim)
-              .check(DeviceSelectors::ofClaim)),
+              .create(InitialStatus::empty)
+              .withDropDisabled(DisabledDeviceFields::dropFromClaim)
+              .check(DeviceSelectors::claimErrors)),
       kind(ResourceClaimTemplate.TYPE, DeviceDefaults::template, DeviceRules.RESOURCE_CLAIM_TEMPLATE,
           NAMES, DeviceColumns.NAME_AND_AGE,
           Strategy.of(ResourceClaimTemplate.TYPE)
-              .without(OffDeviceFeatures::ofTemplate)
-              .check(DeviceSelectors::ofTemplate)),
+              .withDropDisabled(DisabledDeviceFields::dropFromTemplate)
+              .check(DeviceSelectors::templateErrors)),
       kind(ResourceSlice.TYPE, NO_DEFAULTS, DeviceRules.RESOURCE_SLICE,
           SelectableFields.of("spec.nodeName", "spec.driver"), DeviceColumns.RESOURCE_SLICE,
-          Strategy.of(ResourceSlice.TYPE).without(OffDeviceFeatures::ofSlice)));
+          Strategy.of(ResourceSlice.TYPE).withDropDisabled(DisabledDeviceFields::dropFromSlice)));
 
   private DeviceKinds() {}
 
   /** Drops the status of deallocated devices, so that the client that deallocates need not know that field. */
-  static void claimStatus(ResourceClaim claim, ResourceClaim old, Release release) {
+  static void prepareClaimStatus(ResourceClaim claim, ResourceClaim old, Release release) {
     if (release.atLeast(Release.V1_35)) {
-      OffDeviceFeatures.ofClaimStatus(claim, old, release);
+      DisabledDeviceFields.dropFromClaimStatus(claim, old, release);
       dropStaleReports(claim, old);
     } else {
       dropStaleReports(claim, old);
-      OffDeviceFeatures.ofClaimStatus(claim, old, release);
+      DisabledDeviceFields.dropFromClaimStatus(claim, old, release);
     }
   }
 

@@ -26,7 +26,7 @@ final class DeviceSelectors {
 
   private DeviceSelectors() {}
 
-  static List<FieldError> ofClass(DeviceClass deviceClass, DeviceClass old, Release release) {
+  static List<FieldError> classErrors(DeviceClass deviceClass, DeviceClass old, Release release) {
     var errors = new ArrayList<FieldError>();
     if (!deviceClass.spec().selectors().equals(old.spec().selectors())) {
       check(DeviceClassField.of(FieldValue.of(deviceClass.json(), errors, release)).spec().selectors(),
@@ -35,23 +35,23 @@ final class DeviceSelectors {
     return errors;
   }
 
-  static List<FieldError> ofClaim(ResourceClaim claim, ResourceClaim old, Release release) {
+  static List<FieldError> claimErrors(ResourceClaim claim, ResourceClaim old, Release release) {
     var errors = new ArrayList<FieldError>();
     if (!claim.spec().equals(old.spec())) {
-      requests(ResourceClaimField.of(FieldValue.of(claim.json(), errors, release)).spec());
+      checkRequests(ResourceClaimField.of(FieldValue.of(claim.json(), errors, release)).spec());
     }
     return errors;
   }
 
-  static List<FieldError> ofTemplate(ResourceClaimTemplate template, ResourceClaimTemplate old, Release release) {
+  static List<FieldError> templateErrors(ResourceClaimTemplate template, ResourceClaimTemplate old, Release release) {
     var errors = new ArrayList<FieldError>();
     if (!template.spec().equals(old.spec())) {
-      requests(ResourceClaimTemplateField.of(FieldValue.of(template.json(), errors, release)).spec().spec());
+      checkRequests(ResourceClaimTemplateField.of(FieldValue.of(template.json(), errors, release)).spec().spec());
     }
     return errors;
   }
 
-  private static void requests(ResourceClaimSpecField spec) {
+  private static void checkRequests(ResourceClaimSpecField spec) {
     spec.devices().requests().stream().limit(ITEMS_MAX).forEach(request -> {
       request.firstAvailable().stream().limit(ALTERNATIVES_MAX).forEach(each -> check(each.selectors(), List.of()));
       check(request.exactly().selectors(), List.of());

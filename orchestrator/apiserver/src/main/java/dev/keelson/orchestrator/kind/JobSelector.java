@@ -50,7 +50,7 @@ final class JobSelector {
     var own = job.metadata().labels();
     // Kubernetes labels a Job that has no labels only after validation, so a bad name must not also cause errors about
     // the labels.
-    if (own.isEmpty() ? Labels.value(name).isEmpty() : own.json() instanceof InheritedLabels) {
+    if (own.isEmpty() ? Labels.valueErrors(name).isEmpty() : own.json() instanceof InheritedLabels) {
       job.editMetadata().setLabels(labels); // the default of a Job's labels
     }
     spec.editSelector().editMatchLabels().put(UID, uid);

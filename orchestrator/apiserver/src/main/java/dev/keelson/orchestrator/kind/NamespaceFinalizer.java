@@ -10,19 +10,19 @@ final class NamespaceFinalizer {
 
   private NamespaceFinalizer() {}
 
-  static void begin(Namespace namespace) {
+  static void onCreate(Namespace namespace) {
     var finalizers = namespace.editSpec().editFinalizers();
     if (!finalizers.contains(NAME)) {
       finalizers.add(NAME);
     }
     // A generated name needs its label too. An invalid name must not cause a second error, about the label.
-    if (Names.label(namespace.name()).isEmpty()) {
+    if (Names.labelErrors(namespace.name()).isEmpty()) {
       CoreDefaults.namespace(namespace);
     }
   }
 
   /** A namespace's own finalizers change only through its subresource finalize. */
-  static void keep(Namespace namespace, Namespace old) {
+  static void onUpdate(Namespace namespace, Namespace old) {
     namespace.editSpec().setFinalizers(old.spec().finalizers()).omitEmpty();
   }
 }

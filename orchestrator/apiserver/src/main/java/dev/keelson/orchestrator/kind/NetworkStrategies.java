@@ -38,7 +38,7 @@ final class NetworkStrategies {
   static void service(Service service, Service old) {
     CarryOver.complete(service, old);
     if (service.spec().type() != ServiceType.LOAD_BALANCER) {
-      FirstStatus.service(service);
+      InitialStatus.service(service);
     }
   }
 

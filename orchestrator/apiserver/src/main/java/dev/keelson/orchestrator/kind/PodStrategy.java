@@ -18,20 +18,21 @@ import java.util.stream.Collectors;
 final class PodStrategy {
   /** Admission may have added resources to containers, so the pod-level resources are defaulted again. */
   static final Strategy<Pod> STRATEGY = Strategy.of(Pod.TYPE)
-      .create(PodDefaults::podLevelResources).create(FirstStatus::pod).without(PodStrategy::byRelease);
+      .create(PodDefaults::podLevelResources).create(InitialStatus::pod)
+      .withDropDisabled(PodStrategy::prepareForRelease);
 
   private PodStrategy() {}
 
-  private static void byRelease(Pod pod, Pod old, Release release) {
-    OffPodFeatures.dropOfSpec(pod.spec(), old.spec(), release);
+  private static void prepareForRelease(Pod pod, Pod old, Release release) {
+    DisabledPodFields.dropFromSpec(pod.spec(), old.spec(), release);
     if (!old.isPresent()) {
       MatchLabelKeys.merge(pod, release);
-      FirstStatus.gate(pod, release);
+      InitialStatus.addGatedCondition(pod, release);
     }
   }
 
   /** Restores what clients may leave out: the QoS class, which is immutable, and observed generations. */
-  static void status(Pod pod, Pod old, Release release) {
+  static void prepareStatus(Pod pod, Pod old, Release release) {
     var status = pod.editStatus();
     var before = old.status();
     if (before.hasQosClass() && status.qosClass() == PodQOSClass.UNSET) {
@@ -50,13 +51,13 @@ final class PodStrategy {
         condition.setObservedGeneration(paired.observedGeneration());
       }
     }
-    OffPodFeatures.dropOfStatus(status, before, release);
+    DisabledPodFields.dropFromStatus(status, before, release);
   }
 
   static void defaults(Pod pod, Release release) {
     var status = pod.editStatus();
     if (release.atLeast(Release.V1_33)) {
-      addresses(status);
+      syncPodIps(status);
       if (pod.spec().terminationGracePeriodSeconds().orElse(0) < 0) {
         pod.editSpec().setTerminationGracePeriodSeconds(1);
       }
@@ -66,7 +67,7 @@ final class PodStrategy {
   }
 
   /** {@code podIP} is the first of {@code podIPs}. If they differ it wins, because older clients know only it. */
-  private static void addresses(PodStatus status) {
+  private static void syncPodIps(PodStatus status) {
     var single = status.podIP();
     var first = status.podIPs().isEmpty() ? "" : status.podIPs().getFirst().ip();
     if (single.isEmpty() && !first.isEmpty()) {
@@ -77,7 +78,7 @@ final class PodStrategy {
   }
 
   /** Since 1.35 a pod takes the labels of its binding, and loses its nominatedNodeName. */
-  static void binding(Pod pod, Pod old, Release release) {
+  static void prepareBinding(Pod pod, Pod old, Release release) {
     if (!release.has(Feature.POD_TOPOLOGY_LABELS_ADMISSION)) {
       pod.editMetadata().setLabels(old.metadata().labels());
     }
@@ -87,7 +88,7 @@ final class PodStrategy {
   }
 
   /** Discards changes to anything but resources. Validation refuses containers that are added, removed or renamed. */
-  static void resize(Pod pod, Pod old, Release release) {
+  static void prepareResize(Pod pod, Pod old, Release release) {
     if (!release.has(Feature.IN_PLACE_POD_VERTICAL_SCALING)) {
       return;
     }

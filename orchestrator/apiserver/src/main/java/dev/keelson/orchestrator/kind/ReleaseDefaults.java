@@ -50,7 +50,7 @@ final class ReleaseDefaults {
 
   private ReleaseDefaults() {}
 
-  static void fillIn(Resource resource, ObjectNode object, Release release) {
+  static void apply(Resource resource, ObjectNode object, Release release) {
     boolean since133 = release.atLeast(Release.V1_33);
     var empty = !since133 ? List.<Field>of() : defaultedOnlyIfAbsent(resource.kind(), object)
         .filter(field -> field.owner().json().path(field.name()).equals(EMPTY)).toList();
@@ -59,7 +59,7 @@ final class ReleaseDefaults {
     var view = ApiObject.of(object);
     boolean unlabeled = view.metadata().labels().isEmpty();
 
-    BuiltInKind.of(resource).fillIn(resource.version().version(), object);
+    BuiltInKind.of(resource).applyDefaults(resource.version().version(), object);
 
     empty.forEach(field -> field.owner().tree().set(field.name(), EMPTY));
     images.forEach(ImageVolumeSource::removePullPolicy);
@@ -69,7 +69,7 @@ final class ReleaseDefaults {
       JobSelector.markInheritedLabels(Job.of(object));
     } else if (resource.kind().equals("ResourceSlice") && view.metadata().hasCreationTimestamp()) {
       // A client that removes the devices becomes the field manager of the null; the slice's creator does not.
-      OffDeviceFeatures.nullDevices(ResourceSlice.of(object), release);
+      DisabledDeviceFields.nullDevices(ResourceSlice.of(object), release);
     } else if (resource.kind().equals("DaemonSet") && since133) {
       DaemonSet.of(object).spec().updateStrategy().rollingUpdate().toOptional().ifPresent(rolling -> {
         rolling.setMaxUnavailableIfUnset(IntOrString.of(0));

@@ -8,14 +8,14 @@ import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionV
 final class StoredVersions {
   private StoredVersions() {}
 
-  static void begin(CustomResourceDefinition definition) {
+  static void onCreate(CustomResourceDefinition definition) {
     var status = CustomResourceDefinitionStatus.empty();
     status.setNull(CustomResourceDefinitionStatus.CONDITIONS_FIELD);
     status.editAcceptedNames().setPlural("").setKind("");
-    advance(definition.setStatus(status));
+    addStorageVersion(definition.setStatus(status));
   }
 
-  static void advance(CustomResourceDefinition definition) {
+  static void addStorageVersion(CustomResourceDefinition definition) {
     var stored = definition.editStatus().editStoredVersions();
     definition.spec().versions().stream().filter(CustomResourceDefinitionVersion::storage).findFirst()
         .map(CustomResourceDefinitionVersion::name).filter(name -> !stored.contains(name)).ifPresent(stored::add);

@@ -60,14 +60,14 @@ record Strategy<T extends ApiObject>(
     return new Strategy<>(view, dropDisabled, creation.andThen(step), change, extraCheck);
   }
 
-  Strategy<T> without(Step<T> features) {
+  Strategy<T> withDropDisabled(Step<T> features) {
     return new Strategy<>(view, features, creation, change, extraCheck);
   }
 
   /** Drops disabled fields in the pod template, for kinds that have no other gated fields. */
   Strategy<T> template(Function<T, PodTemplateSpec> template) {
-    return without((object, old, release) ->
-        OffPodFeatures.dropOfSpec(template.apply(object).spec(), template.apply(old).spec(), release));
+    return withDropDisabled((object, old, release) ->
+        DisabledPodFields.dropFromSpec(template.apply(object).spec(), template.apply(old).spec(), release));
   }
 
   Strategy<T> update(BiConsumer<T, T> restoring) {
@@ -79,16 +79,16 @@ record Strategy<T extends ApiObject>(
   }
 
   void prepareCreate(ObjectNode object, User user, Release release) {
-    dropOffFeatures(object, MissingNode.getInstance(), release);
+    dropDisabledFields(object, MissingNode.getInstance(), release);
     creation.accept(view.apply(object), user);
   }
 
   void prepareUpdate(ObjectNode object, ObjectNode old, Release release) {
-    dropOffFeatures(object, old, release);
+    dropDisabledFields(object, old, release);
     change.accept(view.apply(object), view.apply(old));
   }
 
-  void dropOffFeatures(ObjectNode object, JsonNode old, Release release) {
+  void dropDisabledFields(ObjectNode object, JsonNode old, Release release) {
     dropDisabled.apply(view.apply(object), view.apply(old), release);
   }
 

@@ -17,12 +17,12 @@ final class TemplateGeneration {
     }
   }
 
-  static void begin(DaemonSet daemons) {
+  static void onCreate(DaemonSet daemons) {
     put(daemons, "1");
   }
 
   /** Increments the generation if the template changed, ignoring the client's value. */
-  static void advance(DaemonSet daemons, DaemonSet old) {
+  static void onUpdate(DaemonSet daemons, DaemonSet old) {
     var before = old.metadata().annotations().getOrDefault(ANNOTATION, "1");
     put(daemons, isChanged(daemons, old) ? next(before) : before);
   }
@@ -32,7 +32,7 @@ final class TemplateGeneration {
   }
 
   /** Restores the generation in a status update. Writes only if it differs, since the annotations may be shared. */
-  static void keep(DaemonSet daemons, DaemonSet old) {
+  static void onStatusUpdate(DaemonSet daemons, DaemonSet old) {
     var before = old.metadata().annotations().get(ANNOTATION);
     if (before != null && !before.equals(daemons.metadata().annotations().get(ANNOTATION))) {
       put(daemons, before);

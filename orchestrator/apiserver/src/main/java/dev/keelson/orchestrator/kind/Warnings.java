@@ -23,10 +23,10 @@ import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
 import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
 import dev.keelson.orchestrator.value.Names;
 import dev.keelson.orchestrator.warning.AddressWarnings;
-import dev.keelson.orchestrator.warning.Findings;
 import dev.keelson.orchestrator.warning.NetworkWarnings;
 import dev.keelson.orchestrator.warning.PodWarnings;
 import dev.keelson.orchestrator.warning.VolumeWarnings;
+import dev.keelson.orchestrator.warning.WarningSink;
 import dev.keelson.orchestrator.warning.WorkloadWarnings;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,12 +37,12 @@ final class Warnings {
   private Warnings() {}
 
   /** Emits the warnings for a valid object. On a create, {@code old} is a missing node. */
-  static void of(Resource resource, ObjectNode object, JsonNode old, Release release, Consumer<String> warnings) {
+  static void emit(Resource resource, ObjectNode object, JsonNode old, Release release, Consumer<String> warnings) {
     if (!release.atLeast(Release.V1_33)) {
       return;
     }
     var value = FieldValue.of(object, new ArrayList<>(), release);
-    var found = new Findings(warnings);
+    var found = new WarningSink(warnings);
     if (old.isMissingNode()) {
       name(resource.kind(), Metadata.of(value).name(), found);
     }
@@ -53,51 +53,51 @@ final class Warnings {
     // Updates of pods are frequent, and seldom come from people.
     boolean newPods = old.isMissingNode() || (!resource.kind().equals("Pod") && isNewSpec(resource, object, old));
     if (newPods) {
-      PodTemplates.of(resource).ifPresent(template -> PodWarnings.find(template.apply(value), found));
+      PodTemplates.of(resource).ifPresent(template -> PodWarnings.check(template.apply(value), found));
     }
     if (newPods || PodTemplates.of(resource).isEmpty()) {
       network(resource.kind(), value, old.isMissingNode(), found);
     }
     if (newPods && resource.group().equals("batch")) {
-      WorkloadWarnings.ofJob(resource.kind().equals("Job")
+      WorkloadWarnings.checkJob(resource.kind().equals("Job")
           ? JobField.of(value).spec() : CronJobField.of(value).spec().jobTemplate().spec(), found);
     }
     switch (resource.kind()) {
       case "Node" -> node(NodeField.of(value).spec(), found);
-      case "PersistentVolume" -> VolumeWarnings.ofPersistentVolume(PersistentVolumeField.of(value).spec(), found);
+      case "PersistentVolume" -> VolumeWarnings.checkPersistentVolume(PersistentVolumeField.of(value).spec(), found);
       case "PersistentVolumeClaim" ->
-          VolumeWarnings.ofClaim(PersistentVolumeClaimField.of(value).spec().resources(), found);
+          VolumeWarnings.checkClaim(PersistentVolumeClaimField.of(value).spec().resources(), found);
       case "StatefulSet" ->
-          WorkloadWarnings.ofStatefulSet(StatefulSetField.of(value).spec(), old.isMissingNode(), found);
+          WorkloadWarnings.checkStatefulSet(StatefulSetField.of(value).spec(), old.isMissingNode(), found);
       default -> { }
     }
   }
 
-  private static void node(NodeSpecField spec, Findings found) {
+  private static void node(NodeSpecField spec, WarningSink found) {
     if (!spec.externalID().blank()) {
       found.add(spec.externalID(), "this field is deprecated, and is unused by Kubernetes");
     }
   }
 
-  static void ofStatus(Resource resource, ObjectNode object, Release release, Consumer<String> warnings) {
+  static void emitForStatus(Resource resource, ObjectNode object, Release release, Consumer<String> warnings) {
     if (release.atLeast(Release.V1_33) && (resource.kind().equals("Service") || resource.kind().equals("Ingress"))) {
-      AddressWarnings.ofLoadBalancer(FieldValue.of(object, new ArrayList<>(), release), new Findings(warnings));
+      AddressWarnings.checkLoadBalancer(FieldValue.of(object, new ArrayList<>(), release), new WarningSink(warnings));
     } else if (release.atLeast(Release.V1_33) && resource.kind().equals("Pod")) {
-      AddressWarnings.ofPodStatus(
-          PodField.of(FieldValue.of(object, new ArrayList<>(), release)), new Findings(warnings));
+      AddressWarnings.checkPodStatus(
+          PodField.of(FieldValue.of(object, new ArrayList<>(), release)), new WarningSink(warnings));
     }
   }
 
-  private static void network(String kind, FieldValue object, boolean isNew, Findings found) {
+  private static void network(String kind, FieldValue object, boolean isNew, WarningSink found) {
     if (kind.equals("Service")) {
-      NetworkWarnings.ofService(ServiceField.of(object), found);
+      NetworkWarnings.checkService(ServiceField.of(object), found);
     } else if (isNew && kind.equals("EndpointSlice")) {
-      NetworkWarnings.ofNewSlice(EndpointSliceField.of(object), found);
+      NetworkWarnings.checkNewSlice(EndpointSliceField.of(object), found);
     } else if (isNew && kind.equals("Ingress")) {
-      NetworkWarnings.ofNewIngress(IngressField.of(object), found);
+      NetworkWarnings.checkNewIngress(IngressField.of(object), found);
     }
     if (!kind.equals("Service")) {
-      AddressWarnings.find(kind, object, found);
+      AddressWarnings.check(kind, object, found);
     }
   }
 
@@ -108,13 +108,13 @@ final class Warnings {
     return ApiObject.of(object).metadata().generation() != ApiObject.of(old).metadata().generation();
   }
 
-  private static void name(String kind, FieldValue name, Findings found) {
+  private static void name(String kind, FieldValue name, WarningSink found) {
     var use = switch (kind) {
       case "Pod" -> "the Pod's hostname";
       case "ReplicationController", "ReplicaSet", "Deployment", "Job", "CronJob" -> "Pod names and hostnames";
       default -> "";
     };
-    var problems = use.isEmpty() ? List.<String>of() : Names.label(name.text());
+    var problems = use.isEmpty() ? List.<String>of() : Names.labelErrors(name.text());
     if (!problems.isEmpty()) {
       found.add(name, "this is used in " + use + ", which can result in surprising behavior; a DNS label is"
           + " recommended: [" + String.join(" ", problems) + "]");

@@ -27,10 +27,10 @@ import org.slf4j.LoggerFactory;
 public final class NodeSummaries {
   private static final Logger LOG = LoggerFactory.getLogger(NodeSummaries.class);
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration FRESH = Duration.ofSeconds(10);
+  private static final Duration CACHE_TTL = Duration.ofSeconds(10);
 
   /** After a fetch that fails more slowly than this, the node is skipped for a while. */
-  private static final Duration SLOW = Duration.ofSeconds(1);
+  private static final Duration SLOW_FAILURE = Duration.ofSeconds(1);
 
   /** The first backoff is short: after a single timeout, the node is more likely busy than down. */
   private static final Duration FIRST_BACKOFF = Duration.ofSeconds(2);
@@ -38,7 +38,7 @@ public final class NodeSummaries {
   private static final Duration BACKOFF = Duration.ofSeconds(30);
 
   /** How long the last metrics are still served for a node that times out. */
-  private static final Duration KEPT = Duration.ofMinutes(1);
+  private static final Duration STALE_MAX = Duration.ofMinutes(1);
 
   private static final int CONCURRENT_MAX = 32;
 
@@ -69,8 +69,8 @@ public final class NodeSummaries {
 
   /** Returns the samples by node name. */
   Map<String, Sample> of(Collection<String> nodes) {
-    known.values().removeIf(summary -> !summary.read().plus(KEPT).isAfter(clock.instant()));
-    skippedUntil.values().removeIf(end -> !end.plus(KEPT).isAfter(clock.instant()));
+    known.values().removeIf(summary -> !summary.read().plus(STALE_MAX).isAfter(clock.instant()));
+    skippedUntil.values().removeIf(end -> !end.plus(STALE_MAX).isAfter(clock.instant()));
     var fetches = new HashMap<String, Future<Sample>>();
     for (var node : nodes) {
       var _ = fetches.computeIfAbsent(node, _ -> Threads.submit("metrics of " + node, () -> summary(node)));
@@ -85,7 +85,7 @@ public final class NodeSummaries {
         if (last != null && skippedUntil.containsKey(node)) {
           all.put(node, last);
         }
-      } catch (InterruptedException ending) {
+      } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
       }
     });
@@ -93,13 +93,13 @@ public final class NodeSummaries {
   }
 
   private boolean isFresh(Sample summary) {
-    return summary.read().plus(FRESH).isAfter(clock.instant());
+    return summary.read().plus(CACHE_TTL).isAfter(clock.instant());
   }
 
   private Sample summary(String node) throws IOException, InterruptedException {
-    var there = known.get(node);
-    if (there != null && isFresh(there)) {
-      return there;
+    var cached = known.get(node);
+    if (cached != null && isFresh(cached)) {
+      return cached;
     }
     slots.acquire();
     var begun = clock.instant();
@@ -113,11 +113,11 @@ public final class NodeSummaries {
       return summary;
     } catch (IOException failed) {
       var now = clock.instant();
-      if (now.isAfter(begun.plus(SLOW))) {
+      if (now.isAfter(begun.plus(SLOW_FAILURE))) {
         boolean isFirst = !skippedUntil.containsKey(node);
         skippedUntil.put(node, now.plus(isFirst ? FIRST_BACKOFF : BACKOFF));
         if (isFirst) {
-          LOG.warn("Failed to fetch the metrics of node {}: {}", node, Causes.ofConnection(failed));
+          LOG.warn("Failed to fetch the metrics of node {}: {}", node, Causes.describeConnectionError(failed));
         }
       }
       throw failed;

@@ -56,7 +56,7 @@ public final class ResourceMetrics {
     return new AggregatedVersion(VERSION, PRIORITY, document.tree());
   }
 
-  public void answer(ApiCall call) {
+  public void handle(ApiCall call) {
     var target = call.target();
     Function<ApiObject, String> node = switch (target.resource()) {
       case "nodes" -> ApiObject::name;
@@ -64,15 +64,15 @@ public final class ResourceMetrics {
       default -> throw Refusals.noSuchResource();
     };
     switch (call.info().verb()) {
-      case "get" -> call.reply(200, one(target.resource(), target.namespace(), target.name(), node).json());
+      case "get" -> call.reply(200, metricsOf(target.resource(), target.namespace(), target.name(), node).json());
       case "list" -> call.reply(200, list(call, node).json());
       default -> throw Refusals.methodNotAllowed();
     }
   }
 
-  private View one(String plural, String namespace, String name, Function<ApiObject, String> node) {
+  private View metricsOf(String plural, String namespace, String name, Function<ApiObject, String> node) {
     var kind = plural.equals("pods") ? "podmetrics" : "nodemetrics";
-    return lookup.sure("", plural, namespace, name).map(ApiObject::of)
+    return lookup.findOrRead("", plural, namespace, name).map(ApiObject::of)
         .<View>flatMap(object -> {
           var sample = summaries.of(List.of(node.apply(object))).get(node.apply(object));
           return plural.equals("pods") ? ofPod(object, sample) : ofNode(object, sample);

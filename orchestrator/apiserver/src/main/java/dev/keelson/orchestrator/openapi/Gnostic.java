@@ -31,14 +31,15 @@ final class Gnostic {
         .text(1, document.head().path("swagger").asText())
         .message(2, new ProtoMessage().text(1, info.path("title").asText()).text(2, info.path("version").asText()))
         .toBytes());
-    part(out, 8, Iterators.transform(document.paths(), path ->
+    writeLargeField(out, 8, Iterators.transform(document.paths(), path ->
         new ProtoMessage().message(2, named(path.getKey(), pathItem(path.getValue())))));
-    part(out, 9, Iterators.transform(document.schemas().get().entrySet().iterator(), schema ->
+    writeLargeField(out, 9, Iterators.transform(document.schemas().get().entrySet().iterator(), schema ->
         new ProtoMessage().message(1, named(schema.getKey(), GnosticSchema.of(schema.getValue().get())))));
   }
 
   /** Writes a large message. Its length comes first, so the elements are kept compressed until it is known. */
-  private static void part(OutputStream out, int number, Iterator<ProtoMessage> elements) throws IOException {
+  private static void writeLargeField(OutputStream out, int number, Iterator<ProtoMessage> elements)
+      throws IOException {
     var waiting = new ByteArrayOutputStream();
     int length = 0;
     try (var packed = new DeflaterOutputStream(waiting)) {

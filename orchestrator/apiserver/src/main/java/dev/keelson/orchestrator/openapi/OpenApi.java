@@ -25,7 +25,7 @@ public final class OpenApi {
   private final Schema schema;
   private final byte[] descriptions;
   private final Fingerprint fingerprint;
-  private final Map<String, Page> pages = new ConcurrentHashMap<>();
+  private final Map<String, EncodedDocument> documents = new ConcurrentHashMap<>();
 
   private OpenApi(
       Supplier<Registry> registry, Supplier<List<AggregatedDocument>> aggregated, Schema schema, byte[] descriptions) {
@@ -47,29 +47,30 @@ public final class OpenApi {
   }
 
   /** Returns {@code /openapi/v3}, the index of the documents. */
-  public Page v3Index() {
-    return page("v3", JSON, all(), aggregatedHashes(), out -> out.write(index()));
+  public EncodedDocument v3Index() {
+    return cachedDocument("v3", JSON, all(), aggregatedHashes(), out -> out.write(index()));
   }
 
   /** Returns the document at a path below {@code /openapi/v3/}, such as {@code apis/apps/v1}, if it exists. */
-  public Optional<Page> v3(String path) {
+  public Optional<EncodedDocument> v3(String path) {
     return registry.get().versions().stream().filter(version -> version.path().equals(path)).findFirst()
-        .map(this::v3Page);
+        .map(this::v3Document);
   }
 
   /** Returns {@code /openapi/v2} as JSON. */
-  public Page v2() {
-    return page("v2", JSON, all(), aggregatedHashes(), out -> JsonDocument.write(v2Document(), Dialect.V2, out));
+  public EncodedDocument v2() {
+    return cachedDocument("v2", JSON, all(), aggregatedHashes(),
+        out -> JsonDocument.write(v2Document(), Dialect.V2, out));
   }
 
   /** Returns {@code /openapi/v2} as protobuf, the only form that kubectl asks for. */
-  public Page v2Protobuf() {
-    return page("v2.pb", PROTOBUF, all(), aggregatedHashes(), out -> Gnostic.write(v2Document(), out));
+  public EncodedDocument v2Protobuf() {
+    return cachedDocument("v2.pb", PROTOBUF, all(), aggregatedHashes(), out -> Gnostic.write(v2Document(), out));
   }
 
-  private Page v3Page(GroupVersion version) {
+  private EncodedDocument v3Document(GroupVersion version) {
     var resources = registry.get().of(version);
-    return page(version.path(), JSON, resources, "", out -> JsonDocument.write(
+    return cachedDocument(version.path(), JSON, resources, "", out -> JsonDocument.write(
         new V3Document(schema, Descriptions.of(descriptions)).of(resources), Dialect.V3, out));
   }
 
@@ -101,10 +102,11 @@ public final class OpenApi {
     return JsonText.compact(index);
   }
 
-  private Page page(String name, String contentType, List<Resource> resources, String more, Page.Body body) {
+  private EncodedDocument cachedDocument(String name, String contentType, List<Resource> resources, String more,
+      EncodedDocument.Body body) {
     var hash = fingerprint.of(resources, more);
-    return pages.compute(name, (_, made) ->
-        made != null && made.hash().equals(hash) ? made : new Page(contentType, hash, body));
+    return documents.compute(name, (_, cached) ->
+        cached != null && cached.hash().equals(hash) ? cached : new EncodedDocument(contentType, hash, body));
   }
 
   private List<Resource> all() {

@@ -26,7 +26,7 @@ final class OperationNames {
     return verb + version + "Collection" + scope + kind;
   }
 
-  String everywhere() {
+  String listAllNamespaces() {
     return "list" + version + kind + "ForAllNamespaces";
   }
 }

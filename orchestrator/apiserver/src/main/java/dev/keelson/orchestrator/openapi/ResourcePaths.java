@@ -39,11 +39,11 @@ final class ResourcePaths {
     paths.add(new PathEntry(root(resource), scope(resource), collection));
     if (resource.namespaced() && resource.verbs().contains(Verb.LIST)) {
       paths.add(new PathEntry("/" + resource.version().path() + "/" + resource.plural(), List.of(), List.of(
-          operation("get", "list", namer.everywhere(), "", list, resource, Parameter.LIST))));
+          operation("get", "list", namer.listAllNamespaces(), "", list, resource, Parameter.LIST))));
     }
     var item = itemOperations(resource, namer, kind);
     if (!item.isEmpty()) {
-      paths.add(new PathEntry(root(resource) + "/{name}", named(resource), item));
+      paths.add(new PathEntry(root(resource) + "/{name}", itemParameters(resource), item));
     }
     for (var name : resource.subresources()) {
       paths.add(subresource(resource, namer, name, kind));
@@ -95,7 +95,7 @@ final class ResourcePaths {
       case "exec", "attach", "portforward", "proxy" -> connect(resource, namer, name);
       default -> readWrite(namer, name, resource.version(), resource.kind(), kind);
     };
-    return new PathEntry(path, named(resource), operations);
+    return new PathEntry(path, itemParameters(resource), operations);
   }
 
   private static List<Operation> connect(Resource resource, OperationNames namer, String name) {
@@ -120,9 +120,9 @@ final class ResourcePaths {
         new Operation("post", "post", namer.sub("create", name), type, type, version, kind, Parameter.WRITE));
   }
 
-  private static Operation operation(String method, String action, String id, String body, String answer,
+  private static Operation operation(String method, String action, String id, String body, String response,
       Resource resource, List<Parameter> parameters) {
-    return new Operation(method, action, id, body, answer, resource.version(), resource.kind(), parameters);
+    return new Operation(method, action, id, body, response, resource.version(), resource.kind(), parameters);
   }
 
   /** Adds the schema of the resource's list and returns its name, or "" if the resource has no list. */
@@ -174,7 +174,7 @@ final class ResourcePaths {
     return resource.namespaced() ? List.of(Parameter.NAMESPACE) : List.of();
   }
 
-  private static List<Parameter> named(Resource resource) {
+  private static List<Parameter> itemParameters(Resource resource) {
     return resource.namespaced() ? List.of(Parameter.NAME, Parameter.NAMESPACE) : List.of(Parameter.NAME);
   }
 

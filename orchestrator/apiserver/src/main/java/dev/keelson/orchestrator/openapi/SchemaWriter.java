@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.openapi;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.resource.Custom;
+import dev.keelson.orchestrator.resource.CrdVersion;
 import dev.keelson.orchestrator.schema.AnyShape;
 import dev.keelson.orchestrator.schema.Field;
 import dev.keelson.orchestrator.schema.ListShape;
@@ -35,7 +35,7 @@ final class SchemaWriter {
   /** The schemas of custom resources. They are large, so each is built only when it is written. */
   private final TreeMap<String, Supplier<ObjectNode>> custom = new TreeMap<>();
 
-  private final Deque<StructShape> wanted = new ArrayDeque<>();
+  private final Deque<StructShape> pending = new ArrayDeque<>();
   private final Set<String> known = new HashSet<>();
 
   SchemaWriter(Dialect dialect, Descriptions descriptions) {
@@ -48,7 +48,7 @@ final class SchemaWriter {
   String add(StructShape struct) {
     var name = TypeNames.of(struct);
     if (known.add(name)) {
-      wanted.add(struct);
+      pending.add(struct);
     }
     return name;
   }
@@ -67,21 +67,22 @@ final class SchemaWriter {
   }
 
   /** Adds the kind of a custom resource, with the schema from its CRD. */
-  String addCustom(String name, Custom version, ObjectNode groupVersionKind, StructShape model) {
+  String addCustom(String name, CrdVersion version, ObjectNode groupVersionKind, StructShape model) {
     var fields = commonFields(model);
     known.add(name);
     var schema = version.published();
     var selectable = version.selectableFields();
-    custom.put(name, () -> identified(
+    custom.put(name, () -> withGroupVersionKind(
         CustomSchemas.selectableBy(selectable, CustomSchemas.kind(schema.read(), dialect, fields)), groupVersionKind));
     return name;
   }
 
   /** Adds the list type of a custom kind that was added before. */
-  String addCustomList(String name, String kind, Custom version, ObjectNode groupVersionKind, StructShape model) {
+  String addCustomList(String name, String kind, CrdVersion version, ObjectNode groupVersionKind, StructShape model) {
     known.add(name);
     var list = CustomSchemas.list(reference(kind), commonFields(model));
-    schemas.put(name, identified(CustomSchemas.selectableBy(version.selectableFields(), list), groupVersionKind));
+    schemas.put(name, withGroupVersionKind(CustomSchemas.selectableBy(version.selectableFields(), list),
+        groupVersionKind));
     return name;
   }
 
@@ -94,7 +95,7 @@ final class SchemaWriter {
     return fields;
   }
 
-  private static ObjectNode identified(ObjectNode schema, ObjectNode groupVersionKind) {
+  private static ObjectNode withGroupVersionKind(ObjectNode schema, ObjectNode groupVersionKind) {
     schema.putArray("x-kubernetes-group-version-kind").add(groupVersionKind);
     return schema;
   }
@@ -109,8 +110,8 @@ final class SchemaWriter {
 
   /** Returns all added schemas and those that they refer to, by name. */
   SortedMap<String, Supplier<ObjectNode>> all() {
-    while (!wanted.isEmpty()) {
-      var struct = wanted.remove();
+    while (!pending.isEmpty()) {
+      var struct = pending.remove();
       var name = TypeNames.of(struct);
       if (!schemas.containsKey(name)) {
         schemas.put(name, struct(struct));
@@ -154,7 +155,7 @@ final class SchemaWriter {
         : bare;
     describe(schema, description);
     field.initial().ifPresent(initial -> schema.set("default", initial));
-    extend(schema, field.patch());
+    addPatchExtensions(schema, field.patch());
     return schema;
   }
 
@@ -163,7 +164,7 @@ final class SchemaWriter {
     if (own.isEmpty() && field.shape() instanceof StructShape shape && shape.type().equals("ListMeta")) {
       return "Standard list metadata. It has the resourceVersion of the list and the token for its next page.";
     }
-    return own.isEmpty() && field.shape() instanceof StructShape ? StructFields.text(field.name()) : own;
+    return own.isEmpty() && field.shape() instanceof StructShape ? FieldDescriptions.text(field.name()) : own;
   }
 
   /** Wraps a reference in allOf, because OpenAPI 3.0 allows no other field beside a reference. */
@@ -179,7 +180,7 @@ final class SchemaWriter {
     }
   }
 
-  private static void extend(ObjectNode schema, PatchStrategy patch) {
+  private static void addPatchExtensions(ObjectNode schema, PatchStrategy patch) {
     var strategies = NODES.arrayNode();
     if (patch.merge()) {
       strategies.add("merge");

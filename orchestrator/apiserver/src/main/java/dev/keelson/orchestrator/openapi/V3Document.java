@@ -14,7 +14,7 @@ final class V3Document {
       "application/strategic-merge-patch+json", "application/apply-patch+yaml");
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-  private static final List<String> ANSWERS =
+  private static final List<String> RESPONSE_TYPES =
       List.of("application/json", "application/yaml", "application/vnd.kubernetes.protobuf");
 
   private final SchemaWriter schemas;
@@ -66,7 +66,7 @@ final class V3Document {
     if (operation.answer().isEmpty()) {
       content.putObject("*/*").putObject("schema").put("type", "string");
     } else {
-      ANSWERS.forEach(type -> content.set(type, typed(operation.answer())));
+      RESPONSE_TYPES.forEach(type -> content.set(type, typed(operation.answer())));
     }
     responses.putObject("401").put("description", "Unauthorized");
     return responses;

@@ -39,7 +39,7 @@ final class Directive {
 
   /** Returns the error for an unknown or misplaced {@code $patch}. */
   static RuntimeException unknown(JsonNode directive, JsonNode patch) {
-    return PatchRefusals.unfit("unknown patch type: " + GoText.of(directive) + " in map: " + GoText.of(patch));
+    return PatchRefusals.mismatch("unknown patch type: " + GoText.of(directive) + " in map: " + GoText.of(patch));
   }
 
   /**

@@ -8,8 +8,8 @@ import dev.keelson.orchestrator.value.Trees;
 
 /** The document that a JSON patch changes. One request's thread uses an instance. */
 final class Document {
-  private final Allowance copied = new Allowance(Limits.COPIED_BYTES_MAX);
-  private final Allowance moved = new Allowance(Limits.MOVED_BYTES_MAX);
+  private final ByteBudget copied = new ByteBudget(Limits.COPIED_BYTES_MAX);
+  private final ByteBudget moved = new ByteBudget(Limits.MOVED_BYTES_MAX);
   private JsonNode root;
 
   Document(ObjectNode root) {
@@ -26,7 +26,7 @@ final class Document {
     requireShallow(path, value);
     switch (parent) {
       case ObjectNode object -> object.set(path.last(), value);
-      case ArrayNode array -> array.insert(insertAt(array, path.last()), value);
+      case ArrayNode array -> array.insert(insertionIndex(array, path.last()), value);
       default -> throw PatchRefusals.inapplicable();
     }
   }
@@ -34,7 +34,7 @@ final class Document {
   JsonNode remove(Pointer path) {
     var removed = switch (parent(path)) {
       case ObjectNode object -> object.remove(path.last());
-      case ArrayNode array -> array.remove(at(array, path.last()));
+      case ArrayNode array -> array.remove(indexOf(array, path.last()));
       default -> null;
     };
     if (removed == null) {
@@ -51,20 +51,20 @@ final class Document {
     }
     switch (parent(path)) {
       case ObjectNode object -> object.set(path.last(), value);
-      case ArrayNode array -> array.set(at(array, path.last()), value);
+      case ArrayNode array -> array.set(indexOf(array, path.last()), value);
       default -> throw PatchRefusals.inapplicable();
     }
   }
 
   void move(Pointer from, Pointer path) {
     var value = remove(from);
-    moved.take(value);
+    moved.charge(value);
     add(path, value);
   }
 
   void copy(Pointer from, Pointer path) {
     var value = valueAt(from);
-    copied.take(value);
+    copied.charge(value);
     add(path, value.deepCopy());
   }
 
@@ -76,7 +76,7 @@ final class Document {
   private JsonNode valueAt(Pointer path) {
     var value = switch (parent(path)) {
       case ObjectNode object -> object.get(path.last());
-      case ArrayNode array -> array.get(at(array, path.last()));
+      case ArrayNode array -> array.get(indexOf(array, path.last()));
       default -> throw PatchRefusals.inapplicable();
     };
     return value == null ? NullNode.instance : value;
@@ -87,35 +87,35 @@ final class Document {
     if (path.isRoot()) {
       throw PatchRefusals.inapplicable();
     }
-    var place = root;
+    var current = root;
     for (var token : path.parents()) {
-      place = place instanceof ArrayNode array ? array.get(at(array, token)) : place.get(token);
-      if (place == null) {
+      current = current instanceof ArrayNode array ? array.get(indexOf(array, token)) : current.get(token);
+      if (current == null) {
         throw PatchRefusals.inapplicable();
       }
     }
-    return place;
+    return current;
   }
 
-  private static int at(ArrayNode array, String token) {
+  private static int indexOf(ArrayNode array, String token) {
     var index = number(token);
-    var counted = index < 0 ? index + array.size() : index;
-    if (counted < 0 || counted >= array.size()) {
+    var resolved = index < 0 ? index + array.size() : index;
+    if (resolved < 0 || resolved >= array.size()) {
       throw PatchRefusals.inapplicable();
     }
-    return counted;
+    return resolved;
   }
 
-  private static int insertAt(ArrayNode array, String token) {
+  private static int insertionIndex(ArrayNode array, String token) {
     if (token.equals("-")) {
       return array.size();
     }
     var index = number(token);
-    var counted = index < 0 ? index + array.size() + 1 : index;
-    if (counted < 0 || counted > array.size()) {
+    var resolved = index < 0 ? index + array.size() + 1 : index;
+    if (resolved < 0 || resolved > array.size()) {
       throw PatchRefusals.inapplicable();
     }
-    return counted;
+    return resolved;
   }
 
   private static int number(String token) {

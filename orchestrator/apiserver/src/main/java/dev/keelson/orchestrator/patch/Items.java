@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  */
 record Items(String key) {
   /** Checks that the items are all objects or all of one scalar type, and finds their merge key. */
-  static Items of(Slot slot, ArrayNode original, ArrayNode patch) {
+  static Items of(MemberType slot, ArrayNode original, ArrayNode patch) {
     var first = original.isEmpty() ? patch.path(0) : original.path(0);
     for (var list : List.of(original, patch)) {
       for (var item : list) {
@@ -25,14 +25,14 @@ record Items(String key) {
           throw PatchRefusals.inapplicable();
         }
         if (item.getNodeType() != first.getNodeType() || item.isNull()) {
-          throw PatchRefusals.unfit("list element types are not identical: ["
+          throw PatchRefusals.mismatch("list element types are not identical: ["
               + GoText.of(original) + " " + GoText.of(patch) + "]");
         }
       }
     }
     var keyed = first.getNodeType() == JsonNodeType.OBJECT;
     if (keyed && slot.strategy().key().isEmpty()) {
-      throw PatchRefusals.unfit("cannot merge lists without merge key for struct");
+      throw PatchRefusals.mismatch("cannot merge lists without merge key for struct");
     }
     return new Items(keyed ? slot.strategy().key() : "");
   }
@@ -53,12 +53,12 @@ record Items(String key) {
   }
 
   /** Returns the index of each item by its identity. Among duplicates, the first counts. */
-  Map<String, Integer> places(List<JsonNode> items) {
-    var places = new HashMap<String, Integer>();
+  Map<String, Integer> positions(List<JsonNode> items) {
+    var positions = new HashMap<String, Integer>();
     for (var i = 0; i < items.size(); i++) {
-      places.putIfAbsent(identity(items.get(i)), i);
+      positions.putIfAbsent(identity(items.get(i)), i);
     }
-    return places;
+    return positions;
   }
 
   /** Checks that the patch's items are in the order of {@code $setElementOrder}. Items to delete do not count. */
@@ -76,7 +76,7 @@ record Items(String key) {
         next++;
       }
       if (next == order.size()) {
-        throw PatchRefusals.unfit("The order in patch list:\n" + text(patch)
+        throw PatchRefusals.mismatch("The order in patch list:\n" + text(patch)
             + "\n doesn't match $setElementOrder list:\n" + text(order) + "\n");
       }
       next++;
@@ -88,27 +88,27 @@ record Items(String key) {
    * their old positions as possible.
    */
   List<JsonNode> inOrder(List<JsonNode> merged, List<JsonNode> patchOrder, List<JsonNode> serverOrder) {
-    var patchPlaces = places(patchOrder);
-    var serverPlaces = places(serverOrder);
+    var patchPositions = positions(patchOrder);
+    var serverPositions = positions(serverOrder);
     var named = new ArrayList<JsonNode>();
     var others = new ArrayList<JsonNode>();
     for (var item : merged) {
-      (patchPlaces.containsKey(identity(item)) ? named : others).add(item);
+      (patchPositions.containsKey(identity(item)) ? named : others).add(item);
     }
-    named.sort(by(patchPlaces));
-    others.sort(by(serverPlaces));
-    return interleaved(others, named, serverPlaces);
+    named.sort(by(patchPositions));
+    others.sort(by(serverPositions));
+    return interleaved(others, named, serverPositions);
   }
 
-  private Comparator<JsonNode> by(Map<String, Integer> places) {
-    return Comparator.comparingInt(item -> places.getOrDefault(identity(item), Integer.MAX_VALUE));
+  private Comparator<JsonNode> by(Map<String, Integer> positions) {
+    return Comparator.comparingInt(item -> positions.getOrDefault(identity(item), Integer.MAX_VALUE));
   }
 
-  private List<JsonNode> interleaved(List<JsonNode> others, List<JsonNode> named, Map<String, Integer> places) {
+  private List<JsonNode> interleaved(List<JsonNode> others, List<JsonNode> named, Map<String, Integer> positions) {
     var all = new ArrayList<JsonNode>(others.size() + named.size());
     var next = 0;
     for (var item : named) {
-      while (next < others.size() && before(others.get(next), item, places)) {
+      while (next < others.size() && before(others.get(next), item, positions)) {
         all.add(others.get(next++));
       }
       all.add(item);
@@ -117,9 +117,9 @@ record Items(String key) {
     return all;
   }
 
-  private boolean before(JsonNode left, JsonNode right, Map<String, Integer> places) {
-    var leftAt = places.get(identity(left));
-    var rightAt = places.get(identity(right));
+  private boolean before(JsonNode left, JsonNode right, Map<String, Integer> positions) {
+    var leftAt = positions.get(identity(left));
+    var rightAt = positions.get(identity(right));
     return leftAt != null && rightAt != null && leftAt < rightAt;
   }
 

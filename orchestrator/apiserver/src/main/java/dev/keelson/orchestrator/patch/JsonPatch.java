@@ -27,8 +27,8 @@ public final class JsonPatch {
     return run(original, patch, true);
   }
 
-  private static Optional<ObjectNode> run(ObjectNode original, JsonNode patch, boolean explains) {
-    var operations = read(patch, explains);
+  private static Optional<ObjectNode> run(ObjectNode original, JsonNode patch, boolean detailedErrors) {
+    var operations = read(patch, detailedErrors);
     var document = new Document(original.deepCopy());
     for (int i = 0; i < operations.size(); i++) {
       try {
@@ -37,7 +37,8 @@ public final class JsonPatch {
         }
         operations.get(i).apply(document);
       } catch (Refusal refused) {
-        throw explains ? explained(refused, patch.path(i), "does not apply: the object has no such path") : refused;
+        throw detailedErrors ? withOperation(refused, patch.path(i), "does not apply: the object has no such path")
+            : refused;
       }
     }
     if (document.root() instanceof ObjectNode patched) {
@@ -46,7 +47,7 @@ public final class JsonPatch {
     throw PatchRefusals.inapplicable();
   }
 
-  private static List<Operation> read(JsonNode patch, boolean explains) {
+  private static List<Operation> read(JsonNode patch, boolean detailedErrors) {
     if (!(patch instanceof ArrayNode list)) {
       throw PatchRefusals.notDecoded(patch, "value of type []handlers.jsonPatchOp");
     }
@@ -60,13 +61,13 @@ public final class JsonPatch {
       try {
         operations.add(Operation.read(item));
       } catch (Refusal refused) {
-        throw explains ? explained(refused, item, "is invalid") : refused;
+        throw detailedErrors ? withOperation(refused, item, "is invalid") : refused;
       }
     }
     return operations;
   }
 
-  private static Refusal explained(Refusal refused, JsonNode operation, String problem) {
+  private static Refusal withOperation(Refusal refused, JsonNode operation, String problem) {
     var from = operation.hasNonNull("from") ? " from " + operation.path("from") : "";
     return refused.reason() != Reason.INVALID ? refused : new Refusal(Reason.INVALID,
         "operation " + operation.path("op") + from + " at " + operation.path("path") + " " + problem);

@@ -12,14 +12,14 @@ import java.util.List;
 /** Merges a list of a strategic merge patch into the object's list, with the field's merge strategy. */
 final class ListMerge {
   private final Items items;
-  private final Slot slot;
+  private final MemberType slot;
 
-  private ListMerge(Items items, Slot slot) {
+  private ListMerge(Items items, MemberType slot) {
     this.items = items;
     this.slot = slot;
   }
 
-  static ArrayNode merge(ArrayNode original, ArrayNode patch, Slot slot) {
+  static ArrayNode merge(ArrayNode original, ArrayNode patch, MemberType slot) {
     if (!slot.strategy().merge()) {
       Directive.strip(patch);
       return patch;
@@ -36,7 +36,7 @@ final class ListMerge {
    * Merges with {@code $setElementOrder}: named items take its order, and the others keep their places among them
    * (design proposal "preserve order in strategic merge patch").
    */
-  static ArrayNode ordered(ArrayNode original, ArrayNode patch, ArrayNode order, Slot slot) {
+  static ArrayNode ordered(ArrayNode original, ArrayNode patch, ArrayNode order, MemberType slot) {
     var items = Items.of(slot, original, patch);
     items.requireOrder(list(patch), list(order));
     var server = list(original);
@@ -46,8 +46,8 @@ final class ListMerge {
 
   static ArrayNode without(ArrayNode list, ArrayNode deletions) {
     var scalars = new Items("");
-    var gone = scalars.places(list(deletions)).keySet();
-    return array(list(list).stream().filter(item -> !gone.contains(scalars.identity(item))).toList());
+    var toDelete = scalars.positions(list(deletions)).keySet();
+    return array(list(list).stream().filter(item -> !toDelete.contains(scalars.identity(item))).toList());
   }
 
   /** Returns the union, without duplicates. */
@@ -70,7 +70,7 @@ final class ListMerge {
       switch (change.path(Directive.PATCH).asText()) {
         case Directive.DELETE -> deleted.add(items.identity(change));
         case Directive.REPLACE -> replace = true;
-        case Directive.MERGE -> throw PatchRefusals.unfit("merging lists cannot yet be specified in the patch");
+        case Directive.MERGE -> throw PatchRefusals.mismatch("merging lists cannot yet be specified in the patch");
         default -> throw Directive.unknown(change.path(Directive.PATCH), change);
       }
     }
@@ -84,9 +84,9 @@ final class ListMerge {
 
   private List<JsonNode> merged(List<JsonNode> original, List<JsonNode> changes) {
     var merged = new ArrayList<>(original);
-    var places = items.places(merged);
+    var positions = items.positions(merged);
     for (var change : changes) {
-      var at = places.putIfAbsent(items.identity(change), merged.size());
+      var at = positions.putIfAbsent(items.identity(change), merged.size());
       if (at == null) {
         Directive.strip(change);
         merged.add(change);

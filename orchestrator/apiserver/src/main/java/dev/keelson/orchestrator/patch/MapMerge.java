@@ -29,9 +29,9 @@ final class MapMerge {
     }
     var merge = new MapMerge(original, patch, shape);
     merge.retainKeys();
-    merge.orderedLists();
-    merge.members();
-    merge.deletions();
+    merge.mergeOrderedLists();
+    merge.mergeMembers();
+    merge.applyDeletions();
     return original;
   }
 
@@ -78,12 +78,12 @@ final class MapMerge {
   }
 
   /** Merges the lists that have a {@code $setElementOrder}, and removes them from the patch. */
-  private void orderedLists() {
+  private void mergeOrderedLists() {
     for (var member : namesThatStartWith(Directive.ELEMENT_ORDER)) {
       var order = patch.remove(member);
       var name = Directive.listOf(member, Directive.ELEMENT_ORDER);
       var merged = ListMerge.ordered(
-          listAt(original, name), listAt(patch, name), list(order), Slot.of(shape, name));
+          listAt(original, name), listAt(patch, name), list(order), MemberType.of(shape, name));
       if (original.has(name) || patch.has(name)) {
         original.set(name, merged);
       }
@@ -91,7 +91,7 @@ final class MapMerge {
     }
   }
 
-  private void members() {
+  private void mergeMembers() {
     for (var member : patch.properties()) {
       if (member.getValue().isNull()) {
         original.remove(member.getKey());
@@ -104,20 +104,20 @@ final class MapMerge {
   private void put(String name, JsonNode change) {
     switch (change) {
       case ObjectNode object when original.get(name) instanceof ObjectNode before ->
-          original.set(name, isReplaced(name) ? object : merge(before, object, Slot.of(shape, name).shape()));
+          original.set(name, isReplaced(name) ? object : merge(before, object, MemberType.of(shape, name).shape()));
       case ArrayNode list when original.get(name) instanceof ArrayNode before ->
-          original.set(name, ListMerge.merge(before, list, Slot.of(shape, name)));
+          original.set(name, ListMerge.merge(before, list, MemberType.of(shape, name)));
       case JsonNode data when Directive.clean(data) -> original.set(name, data);
       default -> original.remove(name);
     }
   }
 
   private boolean isReplaced(String name) {
-    return Slot.of(shape, name).strategy().replace();
+    return MemberType.of(shape, name).strategy().replace();
   }
 
   /** Runs after the merges: an item that is both in the list and among its deletions is deleted. */
-  private void deletions() {
+  private void applyDeletions() {
     for (var member : namesThatStartWith(Directive.DELETIONS)) {
       var name = Directive.listOf(member, Directive.DELETIONS);
       if (!patch.get(member).isArray()) {
@@ -142,6 +142,6 @@ final class MapMerge {
     if (value instanceof ArrayNode list) {
       return list;
     }
-    throw PatchRefusals.unfit("expected a []interface {}, but received a " + GoText.type(value));
+    throw PatchRefusals.mismatch("expected a []interface {}, but received a " + GoText.type(value));
   }
 }

@@ -43,12 +43,12 @@ final class PatchRefusals {
   }
 
   /** The strategic patch does not fit the object's lists. */
-  static Refusal unfit(String message) {
+  static Refusal mismatch(String message) {
     return new Refusal(Reason.INVALID, message, Details.NONE);
   }
 
   static Refusal noMergeKey(JsonNode item, String key) {
-    return unfit("map: " + GoText.of(item) + " does not contain declared merge key: " + key);
+    return mismatch("map: " + GoText.of(item) + " does not contain declared merge key: " + key);
   }
 
   static void requireShallow(JsonNode patch) {

@@ -15,7 +15,7 @@ public final class ResourceKeys {
   private final Map<String, Resource> builtIn = new TreeMap<>();
 
   public ResourceKeys() {
-    Registry.builtIn(Schema.load(), RuntimeConfig.USUAL).stored()
+    Registry.builtIn(Schema.load(), RuntimeConfig.DEFAULT).stored()
         .forEach(resource -> builtIn.put(resource.place().path(), resource));
   }
 

@@ -1,19 +1,19 @@
 package dev.keelson.orchestrator.registry;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.allocate.Ledger;
+import dev.keelson.orchestrator.allocate.AllocationStore;
 import dev.keelson.orchestrator.codec.encode.JsonText;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.storage.ObjectStore;
-import dev.keelson.orchestrator.storage.PageAnswer.Page;
 import dev.keelson.orchestrator.storage.PageQuery;
+import dev.keelson.orchestrator.storage.PageResult.Page;
 import dev.keelson.orchestrator.storage.Swap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Stores the allocations of addresses and ports next to the other objects. */
-public final class StoredLedger implements Ledger {
+public final class StoredLedger implements AllocationStore {
   private static final int PAGE_ROWS = 1_000;
 
   private final ObjectStore store;
@@ -49,15 +49,15 @@ public final class StoredLedger implements Ledger {
   @Override
   public boolean replace(String key, ObjectNode object) {
     long seen = Long.parseLong(Metadata.resourceVersion(object));
-    return store.replace(StoredObjects.ROOT + key, bytes(object), seen) instanceof Swap.Made;
+    return store.replace(StoredObjects.ROOT + key, bytes(object), seen) instanceof Swap.Succeeded;
   }
 
   @Override
   public boolean delete(String key, String resourceVersion) {
-    return store.delete(StoredObjects.ROOT + key, Long.parseLong(resourceVersion)) instanceof Swap.Made;
+    return store.delete(StoredObjects.ROOT + key, Long.parseLong(resourceVersion)) instanceof Swap.Succeeded;
   }
 
   private static byte[] bytes(ObjectNode object) {
-    return JsonText.compact(StoredObjects.bare(object));
+    return JsonText.compact(StoredObjects.withoutRevision(object));
   }
 }

@@ -85,17 +85,19 @@ public final class StoredObjects implements ObjectRegistry {
     requireReadable(value);
     long expected = old.map(StoredObjects::revision).orElse(0L);
     var change = new ChangeLog.Change(resource, author, old, Optional.of(object), value.length);
-    return made(object, log.write(change, attached -> store.replace(key, value, expected, ttlSeconds(), attached)));
+    return ifWritten(object,
+        log.write(change, attached -> store.replace(key, value, expected, ttlSeconds(), attached)));
   }
 
   @Override
   public Optional<ObjectNode> remove(ObjectNode old, Author author) {
     var change = new ChangeLog.Change(resource, author, Optional.of(old), Optional.empty(), 0);
-    return made(old, log.write(change, attached -> store.delete(key(old), revision(old), attached)));
+    return ifWritten(old, log.write(change, attached -> store.delete(key(old), revision(old), attached)));
   }
 
-  private static Optional<ObjectNode> made(ObjectNode object, Swap swap) {
-    return swap instanceof Swap.Made(long revision) ? Optional.of(at(object, revision)) : Optional.empty();
+  private static Optional<ObjectNode> ifWritten(ObjectNode object, Swap swap) {
+    return swap instanceof Swap.Succeeded(long revision) ? Optional.of(withRevision(object, revision))
+        : Optional.empty();
   }
 
   private long ttlSeconds() {
@@ -106,7 +108,7 @@ public final class StoredObjects implements ObjectRegistry {
     return Long.parseLong(Metadata.resourceVersion(object));
   }
 
-  private static ObjectNode at(ObjectNode object, long revision) {
+  private static ObjectNode withRevision(ObjectNode object, long revision) {
     var stored = (ObjectNode) copy(Metadata.shallowCopy(object));
     ApiObject.of(stored).editMetadata().setResourceVersion(String.valueOf(revision));
     return stored;
@@ -145,7 +147,7 @@ public final class StoredObjects implements ObjectRegistry {
   }
 
   private byte[] bytes(ObjectNode object) {
-    return JsonText.compact(bare(object), resource.shape());
+    return JsonText.compact(withoutRevision(object), resource.shape());
   }
 
   /**
@@ -168,7 +170,7 @@ public final class StoredObjects implements ObjectRegistry {
   }
 
   /** Returns a shallow copy without the resourceVersion. */
-  static ObjectNode bare(ObjectNode object) {
+  static ObjectNode withoutRevision(ObjectNode object) {
     var bare = Metadata.shallowCopy(object);
     ApiObject.of(bare).editMetadata().removeResourceVersion();
     return bare;

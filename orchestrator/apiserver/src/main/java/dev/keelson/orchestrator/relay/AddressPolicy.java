@@ -22,12 +22,12 @@ public record AddressPolicy(List<InetSocketAddress> own, boolean loopback) {
   }
 
   /** Returns a policy that also denies this address. */
-  public AddressPolicy without(InetSocketAddress another) {
+  public AddressPolicy alsoDenying(InetSocketAddress another) {
     return new AddressPolicy(Stream.concat(own.stream(), Stream.of(another)).toList(), loopback);
   }
 
   /** Whether a connection is allowed. Call it with the resolved address that is dialled, after any DNS lookup. */
-  boolean covers(Role role, InetAddress address, int port) {
+  boolean allows(Role role, InetAddress address, int port) {
     if (own.stream().anyMatch(listener -> isAt(listener, address, port))) {
       return false;
     }
@@ -45,10 +45,10 @@ public record AddressPolicy(List<InetSocketAddress> own, boolean loopback) {
       return false;
     }
     return listener.getAddress().equals(address)
-        || (listener.getAddress().isAnyLocalAddress() && isOfThisMachine(address));
+        || (listener.getAddress().isAnyLocalAddress() && isLocalAddress(address));
   }
 
-  private static boolean isOfThisMachine(InetAddress address) {
+  private static boolean isLocalAddress(InetAddress address) {
     try {
       return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
     } catch (SocketException unknown) {

@@ -6,8 +6,8 @@ import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.client.ClientConnection;
 import dev.keelson.serving.http.client.ClientRequest;
-import dev.keelson.serving.http.client.Parsing;
 import dev.keelson.serving.http.client.ResponseHead;
+import dev.keelson.serving.http.client.Strictness;
 import dev.keelson.serving.http.tls.TlsFailure;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,7 +44,7 @@ public final class BackendConnection implements AutoCloseable {
       throw Refusals.badRequest("cannot forward the request: " + invalid.getMessage());
     }
     try {
-      return connection.send(request, Parsing.STRICT);
+      return connection.send(request, Strictness.STRICT);
     } catch (SSLException refused) {
       // With TLS 1.3, a client only learns here that its certificate was refused.
       throw new IOException(TlsFailure.text(refused), refused);
@@ -52,7 +52,7 @@ public final class BackendConnection implements AutoCloseable {
   }
 
   /** Closes this connection after {@code limit}, unless the watchdog is closed first. */
-  Watchdog within(Duration limit) {
+  Watchdog closeAfter(Duration limit) {
     var worker = Workers.SYSTEM.named("watchdog").firstAfter(limit).start(() -> {
       close();
       return Next.done();

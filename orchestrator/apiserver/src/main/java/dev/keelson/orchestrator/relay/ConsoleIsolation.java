@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.relay;
 
 import dev.keelson.console.ConsoleCookie;
-import dev.keelson.console.RequestCheck;
+import dev.keelson.console.CsrfCheck;
 import dev.keelson.serving.http.Header;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ final class ConsoleIsolation {
     for (var header : headers) {
       if (header.name().equalsIgnoreCase("cookie")) {
         ConsoleCookie.removeFrom(header.value()).ifPresent(others -> kept.add(new Header(header.name(), others)));
-      } else if (!header.name().equalsIgnoreCase(RequestCheck.HEADER)) {
+      } else if (!header.name().equalsIgnoreCase(CsrfCheck.HEADER)) {
         kept.add(header);
       }
     }

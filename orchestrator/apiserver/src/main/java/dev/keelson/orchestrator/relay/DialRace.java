@@ -48,13 +48,13 @@ final class DialRace {
         throw unchecked;
       }
       throw failed.getCause() instanceof IOException cause ? cause : new IOException(failed);
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       winner.cancel(false);
       if (!winner.isCompletedExceptionally()) {
         winner.join().socket().close();
       }
-      throw new IOException("interrupted", ending);
+      throw new IOException("interrupted", interrupted);
     } finally {
       threads.forEach(Thread::interrupt);
     }

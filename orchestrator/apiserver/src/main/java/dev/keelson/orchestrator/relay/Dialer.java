@@ -8,9 +8,9 @@ import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.serving.http.client.DialException;
 import dev.keelson.serving.http.client.Sockets;
-import dev.keelson.serving.http.tls.AnyCertificate;
 import dev.keelson.serving.http.tls.KeyStores;
 import dev.keelson.serving.http.tls.KnownAuthorities;
+import dev.keelson.serving.http.tls.TrustAllCertificates;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -38,13 +38,13 @@ import javax.net.ssl.TrustManager;
  * always with {@code --kubelet-certificate-authority}. The same holds inside a node's tunnel. Thread-safe.
  */
 public final class Dialer implements Connector {
-  private static final Duration CONNECT_MAX = Duration.ofSeconds(30);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
 
   /** How long a direct connection to an agent may take before its tunnel is tried too. */
   private static final Duration HEAD_START = Duration.ofSeconds(1);
 
   /** The tunnel of a machine that has lost power looks open for up to a minute. */
-  private static final Duration TUNNEL_MAX = Duration.ofSeconds(15);
+  private static final Duration TUNNEL_TIMEOUT = Duration.ofSeconds(15);
 
   /** How often an expiring certificate that the operator has not replaced is checked again. */
   private static final Duration RECHECK_INTERVAL = Duration.ofHours(1);
@@ -86,9 +86,10 @@ public final class Dialer implements Connector {
     var identity = identities.get();
     var until = identity
         .map(own -> own.certificate().getNotAfter().toInstant().minus(PkiLimits.RENEWAL_BEFORE)).orElse(Instant.MAX);
-    var soon = now.plus(RECHECK_INTERVAL);
+    var nextCheck = now.plus(RECHECK_INTERVAL);
     return new Contexts(
-        tls(identity, authorities), tls(identity, cluster), cluster, now, until.isBefore(soon) ? soon : until);
+        tls(identity, authorities), tls(identity, cluster), cluster, now, until.isBefore(nextCheck) ? nextCheck
+        : until);
   }
 
   private SSLContext forAgent(Backend backend) {
@@ -103,18 +104,18 @@ public final class Dialer implements Connector {
   private static SSLContext tls(Optional<Identity> own, List<X509Certificate> authorities) {
     try {
       var tls = SSLContext.getInstance("TLS");
-      TrustManager trust = authorities.isEmpty() ? new AnyCertificate() : KnownAuthorities.of(authorities);
+      TrustManager trust = authorities.isEmpty() ? new TrustAllCertificates() : KnownAuthorities.of(authorities);
       tls.init(own.isPresent() ? KeyStores.presenting(own.get().key(), own.get().chain()) : new KeyManager[0],
           new TrustManager[] {trust}, null);
       return tls;
-    } catch (GeneralSecurityException | IOException unfit) {
-      throw new IllegalStateException("failed to set up TLS for connections to nodes", unfit);
+    } catch (GeneralSecurityException | IOException cause) {
+      throw new IllegalStateException("failed to set up TLS for connections to nodes", cause);
     }
   }
 
   @Override
   public BackendConnection open(Backend backend) throws DialException {
-    return open(backend, CONNECT_MAX);
+    return open(backend, CONNECT_TIMEOUT);
   }
 
   @Override
@@ -133,14 +134,14 @@ public final class Dialer implements Connector {
     var headStart =
         tunnels.isInUse(agent.node()) ? Duration.ZERO : Collections.min(List.of(HEAD_START, limit.dividedBy(2)));
     var winner = new DialRace().run(() -> direct(agent, tls, limit), headStart, () -> tunnels.isOpen(agent.node()),
-        () -> tunneled(agent, tls, Collections.min(List.of(TUNNEL_MAX, limit))));
+        () -> tunneled(agent, tls, Collections.min(List.of(TUNNEL_TIMEOUT, limit))));
     tunnels.connected(agent, winner.tunneled());
     return winner.socket();
   }
 
   private Socket direct(Backend backend, SSLContext tls, Duration limit) throws IOException {
     var address = InetAddress.getByName(backend.host());
-    if (!addressPolicy.covers(backend.role(), address, backend.port())) {
+    if (!addressPolicy.allows(backend.role(), address, backend.port())) {
       throw Refusals.badRequest("address not allowed");
     }
     var plain = GoDialer.connect(address, backend.port(), limit);
@@ -187,6 +188,6 @@ public final class Dialer implements Connector {
 
   private SSLSocket secure(Backend backend, SSLContext tls, Socket plain, Duration limit) throws IOException {
     boolean verified = backend.role() != Role.POD && (backend.verifiable() || !authorities.isEmpty());
-    return Sockets.secure(tls, plain, backend.host(), verified, limit);
+    return Sockets.startTls(tls, plain, backend.host(), verified, limit);
   }
 }

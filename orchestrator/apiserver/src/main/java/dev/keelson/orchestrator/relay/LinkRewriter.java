@@ -20,13 +20,13 @@ record LinkRewriter(String prefix, String authority) {
   }
 
   /** Rewrites all links of an HTML page. */
-  String page(String html) {
+  String rewriteHtml(String html) {
     return ATTRIBUTE.matcher(html).replaceAll(found -> Matcher.quoteReplacement(found.group(1) + (found.group(2) == null
-        ? link(found.group(4)) : found.group(2) + link(found.group(3)) + found.group(2))));
+        ? rewrite(found.group(4)) : found.group(2) + rewrite(found.group(3)) + found.group(2))));
   }
 
   /** Rewrites one link. Relative links and links to other servers work as they are. */
-  String link(String link) {
+  String rewrite(String link) {
     var absolute = ABSOLUTE.matcher(link);
     var path = absolute.matches() && absolute.group(1).equals(authority)
         ? "/" + absolute.group(2).replaceFirst("^/", "") : link;

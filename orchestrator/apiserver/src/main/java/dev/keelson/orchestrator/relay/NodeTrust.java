@@ -18,7 +18,7 @@ public record NodeTrust(
   /** The order with which kubeadm configures kube-apiserver. */
   public static final List<String> ADDRESS_TYPES = List.of("InternalIP", "ExternalIP", "Hostname");
 
-  public static final NodeTrust USUAL = new NodeTrust(Optional.empty(), List.of(), ADDRESS_TYPES);
+  public static final NodeTrust DEFAULT = new NodeTrust(Optional.empty(), List.of(), ADDRESS_TYPES);
 
   public NodeTrust {
     authorities = List.copyOf(authorities);

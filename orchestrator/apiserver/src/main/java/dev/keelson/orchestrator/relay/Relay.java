@@ -5,14 +5,14 @@ import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.audit.AuditLevel;
 import dev.keelson.orchestrator.authn.BearerToken;
 import dev.keelson.orchestrator.call.ApiCall;
-import dev.keelson.orchestrator.call.TextSocket;
+import dev.keelson.orchestrator.call.WebSocketResponse;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.User;
+import dev.keelson.serving.http.BlockingResponseStream;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.HttpCall;
-import dev.keelson.serving.http.PacedStream;
 import dev.keelson.serving.http.Tunnel;
 import dev.keelson.serving.http.client.DialException;
 import dev.keelson.serving.http.client.ResponseHead;
@@ -31,9 +31,9 @@ import java.util.function.Predicate;
 
 /** Forwards requests to backends, and blocks the request's thread until the response is complete. Thread-safe. */
 public final class Relay {
-  private static final int PIECE_BYTES = 32 << 10;
+  private static final int BUFFER_BYTES = 32 << 10;
   private static final int ERROR_BYTES_MAX = 64 << 10;
-  private static final int ANSWER_BYTES_MAX = 16 << 20;
+  private static final int RESPONSE_BYTES_MAX = 16 << 20;
 
   /**
    * Request headers that are not forwarded: hop-by-hop headers (RFC 9110, 7.6.1), those that this server has already
@@ -74,12 +74,12 @@ public final class Relay {
 
   /** Fetches a short response for this server's own use. */
   public byte[] read(Destination destination, User reader, Duration limit) throws IOException {
-    try (var backend = dialer.open(destination.backend(), limit); var _ = backend.within(limit)) {
+    try (var backend = dialer.open(destination.backend(), limit); var _ = backend.closeAfter(limit)) {
       var headers = new ArrayList<>(identityHeaders.apply(reader));
       headers.add(new Header("Connection", "close"));
       headers.add(new Header("Accept", "application/json"));
       var head = backend.send("GET", destination.target(), headers, new byte[0]);
-      var body = backend.body(head).readNBytes(ANSWER_BYTES_MAX);
+      var body = backend.body(head).readNBytes(RESPONSE_BYTES_MAX);
       if (head.status() != 200) {
         throw new IOException("bad status from " + destination.url() + ": " + head.status());
       }
@@ -94,10 +94,10 @@ public final class Relay {
       if (head.status() >= 300) {
         throw refusal(head, backend.body(head));
       }
-      if (TextSocket.isWanted(call.http())) {
-        messages(call, backend.body(head), backend);
+      if (WebSocketResponse.wantsUpgrade(call.http())) {
+        copyToWebSocket(call, backend.body(head), backend);
       } else {
-        answer(call, head, backend, "text/plain");
+        copyResponse(call, head, backend, "text/plain");
       }
     } catch (IOException broken) {
       throw new Refusal(Reason.UNKNOWN, "Get \"" + destination.url() + "\": " + broken.getMessage());
@@ -105,21 +105,21 @@ public final class Relay {
   }
 
   /** Sends the stream as a sequence of WebSocket messages. */
-  private static void messages(ApiCall call, InputStream body, BackendConnection backend) {
+  private static void copyToWebSocket(ApiCall call, InputStream body, BackendConnection backend) {
     var socket = call.socket(backend::close);
     try {
-      var piece = new byte[PIECE_BYTES];
-      for (int read = body.read(piece); read >= 0; read = body.read(piece)) {
-        socket.writeBytes(Arrays.copyOf(piece, read));
+      var buffer = new byte[BUFFER_BYTES];
+      for (int read = body.read(buffer); read >= 0; read = body.read(buffer)) {
+        socket.writeBytes(Arrays.copyOf(buffer, read));
       }
       socket.close();
-    } catch (IOException cut) {
-      socket.breakOff();
+    } catch (IOException truncated) {
+      socket.abort();
     }
   }
 
   /** Forwards any request with its body, and returns the backend's response. */
-  public void pass(ApiCall call, Destination destination) {
+  public void forward(ApiCall call, Destination destination) {
     if (wantsUpgrade(call.http())) {
       upgrade(call, destination);
       return;
@@ -136,9 +136,9 @@ public final class Relay {
     try (var backend = dialer.open(destination.backend())) {
       var head = backend.send(call.http().method(), destination.target(), headers, call.http().body());
       if (links.isNeeded() && head.first("content-type").startsWith("text/html")) {
-        page(call, head, backend, links);
+        copyHtml(call, head, backend, links);
       } else {
-        answer(call, head, backend, "", links);
+        copyResponse(call, head, backend, "", links);
       }
     } catch (IOException broken) {
       throw Refusals.unavailable("error trying to reach service: " + broken.getMessage());
@@ -159,7 +159,7 @@ public final class Relay {
       if (head.isUpgrade()) {
         pipe(call.upgrade(ConsoleIsolation.response(head.headers(), sandboxed)), backend);
       } else {
-        answer(call, head, backend, "");
+        copyResponse(call, head, backend, "");
       }
     } catch (DialException unreachable) {
       throw new Refusal(Reason.UNKNOWN, "error dialing backend: " + unreachable.getMessage());
@@ -173,7 +173,7 @@ public final class Relay {
   }
 
   private List<Header> requestHeaders(ApiCall call) {
-    var headers = passedOn(call.http());
+    var headers = forwardedHeaders(call.http());
     headers.removeIf(header -> reserved.test(header.name()));
     headers.addAll(identityHeaders.apply(call.user()));
     if (AuditContext.current().records(AuditLevel.METADATA) && call.http().header("audit-id").isEmpty()) {
@@ -182,7 +182,7 @@ public final class Relay {
     return headers;
   }
 
-  static List<Header> passedOn(HttpCall http) {
+  static List<Header> forwardedHeaders(HttpCall http) {
     var headers = new ArrayList<Header>();
     for (var name : http.headerNames()) {
       var lowerCase = name.toLowerCase(Locale.ROOT);
@@ -196,26 +196,26 @@ public final class Relay {
 
   private static void pipe(Tunnel tunnel, BackendConnection backend) {
     try (tunnel) {
-      var forth = Threads.start("relay", () -> {
+      var toBackend = Threads.start("relay", () -> {
         copy(tunnel.input(), backend.output());
         backend.close();
       });
       copy(backend.input(), tunnel.output());
       tunnel.close();
-      forth.join();
-    } catch (InterruptedException ending) {
+      toBackend.join();
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
 
   private static void copy(InputStream from, OutputStream to) {
     try {
-      var piece = new byte[PIECE_BYTES];
-      for (int read = from.read(piece); read >= 0; read = from.read(piece)) {
-        to.write(piece, 0, read);
+      var buffer = new byte[BUFFER_BYTES];
+      for (int read = from.read(buffer); read >= 0; read = from.read(buffer)) {
+        to.write(buffer, 0, read);
         to.flush();
       }
-    } catch (IOException over) {
+    } catch (IOException closed) {
       // One side has closed; the caller closes the other.
     }
   }
@@ -226,8 +226,8 @@ public final class Relay {
   }
 
   /** Returns the proxy prefix of a target. If nothing follows the prefix, the backend's target has an extra slash. */
-  static String prefix(String target, String passedOn) {
-    int length = target.length() - passedOn.length();
+  static String prefix(String target, String backendTarget) {
+    int length = target.length() - backendTarget.length();
     return length <= 0 ? "" : target.substring(0, target.charAt(length) == '/' ? length : length + 1);
   }
 
@@ -246,13 +246,14 @@ public final class Relay {
     return true;
   }
 
-  private void page(ApiCall call, ResponseHead head, BackendConnection backend, LinkRewriter links)
+  private void copyHtml(ApiCall call, ResponseHead head, BackendConnection backend, LinkRewriter links)
       throws IOException {
-    var html = new String(backend.body(head).readNBytes(ANSWER_BYTES_MAX), StandardCharsets.ISO_8859_1);
-    var stream = new PacedStream(call.begin(head.status(), head.first("content-type"), responseHeaders(head, links)));
+    var html = new String(backend.body(head).readNBytes(RESPONSE_BYTES_MAX), StandardCharsets.ISO_8859_1);
+    var stream =
+        new BlockingResponseStream(call.begin(head.status(), head.first("content-type"), responseHeaders(head, links)));
     try {
-      stream.write(links.page(html).getBytes(StandardCharsets.ISO_8859_1));
-    } catch (InterruptedException ending) {
+      stream.write(links.rewriteHtml(html).getBytes(StandardCharsets.ISO_8859_1));
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
     stream.end();
@@ -264,7 +265,8 @@ public final class Relay {
     for (var header : head.headers()) {
       var name = header.name().toLowerCase(Locale.ROOT);
       if (name.equals("location")) {
-        responseHeaders.add(new Header(header.name(), links.isNeeded() ? links.link(header.value()) : header.value()));
+        responseHeaders.add(new Header(header.name(), links.isNeeded() ? links.rewrite(header.value())
+            : header.value()));
       } else if (!OWN_HEADERS.contains(name) && !name.startsWith("access-control-")) {
         responseHeaders.add(header);
       }
@@ -272,31 +274,31 @@ public final class Relay {
     return ConsoleIsolation.response(responseHeaders, sandboxed);
   }
 
-  private void answer(ApiCall call, ResponseHead head, BackendConnection backend, String usualType)
+  private void copyResponse(ApiCall call, ResponseHead head, BackendConnection backend, String defaultType)
       throws IOException {
-    answer(call, head, backend, usualType, new LinkRewriter("", ""));
+    copyResponse(call, head, backend, defaultType, new LinkRewriter("", ""));
   }
 
-  private void answer(
-      ApiCall call, ResponseHead head, BackendConnection backend, String usualType, LinkRewriter links)
+  private void copyResponse(
+      ApiCall call, ResponseHead head, BackendConnection backend, String defaultType, LinkRewriter links)
       throws IOException {
     var type = head.first("content-type");
-    var stream = new PacedStream(
-        call.begin(head.status(), type.isEmpty() ? usualType : type, responseHeaders(head, links)));
+    var stream = new BlockingResponseStream(
+        call.begin(head.status(), type.isEmpty() ? defaultType : type, responseHeaders(head, links)));
     stream.onDisconnect(backend::close);
     try {
       // These responses have a Content-Length but no body (RFC 9112, 6.3).
       boolean bodiless = call.http().method().equals("HEAD") || head.status() == 204 || head.status() == 304;
       var body = bodiless ? InputStream.nullInputStream() : backend.body(head);
-      var piece = new byte[PIECE_BYTES];
-      for (int read = body.read(piece); read >= 0; read = body.read(piece)) {
-        stream.write(Arrays.copyOf(piece, read));
+      var buffer = new byte[BUFFER_BYTES];
+      for (int read = body.read(buffer); read >= 0; read = body.read(buffer)) {
+        stream.write(Arrays.copyOf(buffer, read));
       }
       stream.end();
-    } catch (IOException cut) {
-      stream.breakOff(); // A normal end would make the truncated body look complete.
-    } catch (InterruptedException ending) {
-      stream.breakOff();
+    } catch (IOException truncated) {
+      stream.abort(); // A normal end would make the truncated body look complete.
+    } catch (InterruptedException interrupted) {
+      stream.abort();
       Thread.currentThread().interrupt();
     }
   }

@@ -6,9 +6,9 @@ import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.serving.http.client.DialException;
 import dev.keelson.serving.http.client.Sockets;
-import dev.keelson.serving.http.tls.AnyCertificate;
 import dev.keelson.serving.http.tls.KeyStores;
 import dev.keelson.serving.http.tls.KnownAuthorities;
+import dev.keelson.serving.http.tls.TrustAllCertificates;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.security.GeneralSecurityException;
@@ -24,7 +24,7 @@ import javax.net.ssl.TrustManagerFactory;
  * server's certificate is valid for its service's name.
  */
 public final class ServerDialer implements Connector {
-  private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
   private final AddressPolicy addressPolicy;
   private final SSLContext tls;
@@ -41,32 +41,32 @@ public final class ServerDialer implements Connector {
     this.name = name;
     this.tls = SSLContext.getInstance("TLS");
     tls.init(KeyStores.presenting(own.key(), own.chain()),
-        name.isPresent() ? trust(authorities) : new TrustManager[] {new AnyCertificate()}, null);
+        name.isPresent() ? trust(authorities) : new TrustManager[] {new TrustAllCertificates()}, null);
   }
 
   private static TrustManager[] trust(String authorities) throws IOException, GeneralSecurityException {
     if (authorities.isEmpty()) {
-      var usual = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      usual.init((KeyStore) null);
-      return usual.getTrustManagers();
+      var system = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      system.init((KeyStore) null);
+      return system.getTrustManagers();
     }
     return new TrustManager[] {KnownAuthorities.of(Certificates.parse(authorities, "caBundle"))};
   }
 
   @Override
   public BackendConnection open(Backend backend) throws DialException {
-    return open(backend, CONNECT_MAX);
+    return open(backend, CONNECT_TIMEOUT);
   }
 
   @Override
   public BackendConnection open(Backend backend, Duration limit) throws DialException {
     try {
       var address = InetAddress.getByName(backend.host());
-      if (!addressPolicy.covers(backend.role(), address, backend.port())) {
+      if (!addressPolicy.allows(backend.role(), address, backend.port())) {
         throw Refusals.unavailable("address not allowed");
       }
       var plain = GoDialer.connect(address, backend.port(), limit);
-      var socket = Sockets.secure(tls, plain, name.orElse(backend.host()), name.isPresent(), limit);
+      var socket = Sockets.startTls(tls, plain, name.orElse(backend.host()), name.isPresent(), limit);
       return new BackendConnection(backend, socket);
     } catch (IOException refused) {
       throw new DialException(backend.host(), backend.port(), refused);

@@ -20,14 +20,14 @@ record MediaRange(String type, Map<String, String> parameters, double weight) {
     var ranges = new ArrayList<MediaRange>();
     for (var clause : header.split(",", -1)) {
       if (!clause.isBlank()) {
-        ranges.add(one(clause));
+        ranges.add(parseClause(clause));
       }
     }
     ranges.sort(Comparator.comparingDouble(range -> -range.weight()));
     return ranges;
   }
 
-  static MediaRange one(String clause) {
+  static MediaRange parseClause(String clause) {
     var parts = clause.split(";", -1);
     var parameters = new HashMap<String, String>();
     double weight = 1;

@@ -51,7 +51,7 @@ public final class RequestReader {
    * Until Kubernetes 1.10, the word "proxy" could also come first: {@code /api/v1/proxy/namespaces/NS/pods/NAME/}. It
    * is moved behind the name, so that both forms need the same permission and pass the same admission.
    */
-  private static void moveProxyBehindName(List<String> parts) {
+  private static void moveProxyAfterName(List<String> parts) {
     int name = at(parts, 1).equals("nodes") ? 2
         : at(parts, 1).equals("namespaces") && NAMESPACED_PROXIES.contains(at(parts, 3)) ? 4 : 0;
     if (name > 0 && !at(parts, 2).isEmpty() && !at(parts, name).isEmpty()) {
@@ -61,7 +61,7 @@ public final class RequestReader {
 
   private static RequestInfo ofResource(HttpCall call, GroupVersion version, List<String> parts) {
     if (parts.getFirst().equals("proxy") && version.group().isEmpty()) {
-      moveProxyBehindName(parts);
+      moveProxyAfterName(parts);
     }
     boolean watches = parts.getFirst().equals("watch") && parts.size() > 1;
     if (watches) {
@@ -84,18 +84,18 @@ public final class RequestReader {
   }
 
   private static String verb(HttpCall call, Target target, boolean watches) {
-    boolean one = !target.name().isEmpty();
+    boolean hasName = !target.name().isEmpty();
     return switch (call.method()) {
       case "GET", "HEAD" -> {
-        if (watches || (Query.of(call).flag("watch") && (!one || target.subresource().isEmpty()))) {
+        if (watches || (Query.of(call).flag("watch") && (!hasName || target.subresource().isEmpty()))) {
           yield "watch";
         }
-        yield one ? "get" : "list";
+        yield hasName ? "get" : "list";
       }
       case "POST" -> "create";
       case "PUT" -> "update";
       case "PATCH" -> "patch";
-      case "DELETE" -> one ? "delete" : "deletecollection";
+      case "DELETE" -> hasName ? "delete" : "deletecollection";
       default -> call.method().toLowerCase(Locale.ROOT);
     };
   }

@@ -8,13 +8,13 @@ final class Descriptions {
   private Descriptions() {}
 
   /** Modifies and returns the schema. A member named "description" in a default value stays. */
-  static JSONSchemaProps removed(JSONSchemaProps schema) {
+  static JSONSchemaProps strip(JSONSchemaProps schema) {
     if (schema.isPresent()) {
-      schema.removeDescription().properties().values().forEach(Descriptions::removed);
-      removed(JSONSchemaProps.of(schema.items()));
-      removed(JSONSchemaProps.of(schema.additionalProperties()));
-      removed(schema.not());
-      List.of(schema.allOf(), schema.anyOf(), schema.oneOf()).forEach(list -> list.forEach(Descriptions::removed));
+      schema.removeDescription().properties().values().forEach(Descriptions::strip);
+      strip(JSONSchemaProps.of(schema.items()));
+      strip(JSONSchemaProps.of(schema.additionalProperties()));
+      strip(schema.not());
+      List.of(schema.allOf(), schema.anyOf(), schema.oneOf()).forEach(list -> list.forEach(Descriptions::strip));
     }
     return schema;
   }

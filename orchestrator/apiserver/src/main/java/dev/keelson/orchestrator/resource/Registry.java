@@ -21,10 +21,10 @@ public final class Registry {
 
   private final SequencedMap<GroupVersion, Map<String, Resource>> byVersion = new LinkedHashMap<>();
 
-  private final SequencedMap<String, Resource> byPlace = new LinkedHashMap<>();
+  private final SequencedMap<String, Resource> byStorePath = new LinkedHashMap<>();
 
   /** Precomputed, because admission looks them up on each write, once per webhook. */
-  private final Map<String, List<Resource>> servedByPlace;
+  private final Map<String, List<Resource>> servedByStorePath;
   private final Map<String, Map<String, Resource>> storedByGroup = new HashMap<>();
 
   /** Built on first use, because a chart may replace the registry once for each of its CRDs. */
@@ -36,23 +36,23 @@ public final class Registry {
     this.custom = List.copyOf(custom);
     for (var resource : builtIn) {
       if (resource.isStored()) {
-        byPlace.putIfAbsent(resource.place().path(), resource);
+        byStorePath.putIfAbsent(resource.place().path(), resource);
       }
       if (config.serves(resource)) {
         serve(resource);
       }
     }
     for (var resource : custom) {
-      if (resource.custom().filter(Custom::isStorage).isPresent()) {
-        byPlace.put(resource.place().path(), resource);
+      if (resource.custom().filter(CrdVersion::isStorage).isPresent()) {
+        byStorePath.put(resource.place().path(), resource);
       }
-      if (resource.custom().filter(Custom::isServed).isPresent()) {
+      if (resource.custom().filter(CrdVersion::isServed).isPresent()) {
         serve(resource);
       }
     }
-    byPlace.values().forEach(stored ->
+    byStorePath.values().forEach(stored ->
         storedByGroup.computeIfAbsent(stored.group(), _ -> new HashMap<>()).putIfAbsent(stored.plural(), stored));
-    this.servedByPlace = byVersion.values().stream().flatMap(resources -> resources.values().stream())
+    this.servedByStorePath = byVersion.values().stream().flatMap(resources -> resources.values().stream())
         .collect(Collectors.groupingBy(resource -> resource.place().path(), Collectors.toUnmodifiableList()));
   }
 
@@ -131,12 +131,12 @@ public final class Registry {
 
   /** Returns all served versions of the objects at a path in the store, in order of preference. */
   public List<Resource> servedAt(String path) {
-    return servedByPlace.getOrDefault(path, List.of());
+    return servedByStorePath.getOrDefault(path, List.of());
   }
 
   /** Returns the storage version of a resource. */
   public Resource stored(Resource resource) {
-    return byPlace.getOrDefault(resource.place().path(), resource);
+    return byStorePath.getOrDefault(resource.place().path(), resource);
   }
 
   public Optional<Resource> stored(String group, String plural) {
@@ -145,6 +145,6 @@ public final class Registry {
 
   /** Returns the storage version of every stored resource. */
   public Collection<Resource> stored() {
-    return byPlace.values();
+    return byStorePath.values();
   }
 }

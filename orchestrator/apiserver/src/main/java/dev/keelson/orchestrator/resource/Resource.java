@@ -21,7 +21,7 @@ public record Resource(
     List<String> subresources,
     Set<Trait> traits,
     Supplier<StructShape> form,
-    Optional<Custom> custom) {
+    Optional<CrdVersion> custom) {
   public Resource {
     verbs = Set.copyOf(verbs);
     subresources = List.copyOf(subresources);
@@ -49,7 +49,7 @@ public record Resource(
   }
 
   public String listKind() {
-    return custom.map(Custom::listKind).orElseGet(() -> kind() + "List");
+    return custom.map(CrdVersion::listKind).orElseGet(() -> kind() + "List");
   }
 
   public boolean namespaced() {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public record RuntimeConfig(Map<String, Boolean> choices, Release release, boolean listsRemoved) {
   /** Serves what Kubernetes serves by default, and its removed versions. */
-  public static final RuntimeConfig USUAL = new RuntimeConfig(Map.of(), Release.LATEST, true);
+  public static final RuntimeConfig DEFAULT = new RuntimeConfig(Map.of(), Release.LATEST, true);
 
   private static final Pattern CHOICE = Pattern.compile("([^=/]+(?:/[^=/]+){0,2})(?:=(true|false|))?");
 

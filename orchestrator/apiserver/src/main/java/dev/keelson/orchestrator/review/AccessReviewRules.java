@@ -22,7 +22,7 @@ final class AccessReviewRules {
     var errors = new ArrayList<FieldError>();
     var value = SubjectAccessReviewField.of(FieldValue.of(review.json(), errors, release));
     var spec = value.spec();
-    attributes(spec.resourceAttributes(), spec.nonResourceAttributes());
+    checkAttributes(spec.resourceAttributes(), spec.nonResourceAttributes());
     if (!kind.startsWith("Self") && spec.user().blank() && spec.groups().blank()) {
       spec.user().invalid("at least one of user or group must be specified");
     }
@@ -42,7 +42,7 @@ final class AccessReviewRules {
     }
   }
 
-  private static void attributes(ResourceAttributesField resource, FieldValue path) {
+  private static void checkAttributes(ResourceAttributesField resource, FieldValue path) {
     if (resource.present() && path.present()) {
       path.invalid("cannot be specified in combination with resourceAttributes");
     }
@@ -53,7 +53,7 @@ final class AccessReviewRules {
       return;
     }
     var fields = resource.fieldSelector();
-    oneForm(fields, fields.rawSelector(), fields.requirements());
+    requireOneForm(fields, fields.rawSelector(), fields.requirements());
     for (var requirement : fields.requirements()) {
       if (requirement.key().blank()) {
         requirement.key().required("must be specified");
@@ -61,11 +61,11 @@ final class AccessReviewRules {
       LabelSelectors.valueCount(LabelSelectorRequirementField.of(requirement));
     }
     var labels = resource.labelSelector();
-    oneForm(labels, labels.rawSelector(), labels.requirements());
+    requireOneForm(labels, labels.rawSelector(), labels.requirements());
     labels.requirements().forEach(LabelSelectors::requirementWithAnyOperator);
   }
 
-  private static void oneForm(FieldValue selector, FieldValue raw, FieldValue requirements) {
+  private static void requireOneForm(FieldValue selector, FieldValue raw, FieldValue requirements) {
     if (!raw.blank() && !requirements.blank()) {
       raw.invalid("may not specified at the same time as requirements");
     }

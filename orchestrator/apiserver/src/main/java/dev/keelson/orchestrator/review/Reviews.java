@@ -42,22 +42,22 @@ public final class Reviews {
    * @param namespace the request's namespace; empty for cluster scope
    * @throws dev.keelson.orchestrator.status.Refusal 400 or 422 if the review is invalid
    */
-  public void answer(String kind, User caller, String namespace, ObjectNode review, Release release) {
+  public void evaluate(String kind, User caller, String namespace, ObjectNode review, Release release) {
     switch (kind) {
       case "SelfSubjectAccessReview", "SubjectAccessReview", "LocalSubjectAccessReview" -> {
         var access = SubjectAccessReview.of(review); // it has all fields of the other two
         AccessReviewRules.check(kind, namespace, access, release);
-        access(access, kind.startsWith("Self") ? caller : ReviewSpecs.user(access));
+        reviewAccess(access, kind.startsWith("Self") ? caller : ReviewSpecs.user(access));
       }
-      case "SelfSubjectRulesReview" -> rules(SelfSubjectRulesReview.of(review), caller);
+      case "SelfSubjectRulesReview" -> reviewRules(SelfSubjectRulesReview.of(review), caller);
       case "SelfSubjectReview" -> SelfSubjectReview.of(review).setMetadata(ObjectMeta.empty())
           .setStatus(SelfSubjectReviewStatus.empty().setUserInfo(ReviewStatuses.user(caller)));
-      case "TokenReview" -> token(TokenReview.of(review));
+      case "TokenReview" -> reviewToken(TokenReview.of(review));
       default -> throw Refusals.noSuchResource();
     }
   }
 
-  private void access(SubjectAccessReview review, User user) {
+  private void reviewAccess(SubjectAccessReview review, User user) {
     Attributes attributes = ReviewSpecs.attributes(review, user);
     var decision = authorizer.decide(attributes);
     var errors = new ArrayList<String>();
@@ -69,7 +69,7 @@ public final class Reviews {
         .setDenied(decision.isDenied()).setEvaluationError(String.join("; ", errors)).omitEmpty());
   }
 
-  private void rules(SelfSubjectRulesReview review, User user) {
+  private void reviewRules(SelfSubjectRulesReview review, User user) {
     var namespace = review.spec().namespace();
     if (namespace.isEmpty()) {
       throw Refusals.badRequest("no namespace on request");
@@ -78,7 +78,7 @@ public final class Reviews {
         .setStatus(ReviewStatuses.rules(authorizer.rules(user, namespace)));
   }
 
-  private void token(TokenReview review) {
+  private void reviewToken(TokenReview review) {
     var token = review.spec().token();
     if (token.isEmpty()) {
       throw Refusals.badRequest("token is required for TokenReview in authentication");
@@ -88,13 +88,13 @@ public final class Reviews {
     var status = review.editStatus().removeAuthenticated().removeUser();
     try {
       var found = tokens.authenticate(token, audiences.isEmpty() ? apiAudiences : audiences);
-      answer(status, found);
+      evaluate(status, found);
     } catch (BadCredentials bad) {
       status.setUser(UserInfo.empty()).setError(bad.why());
     }
   }
 
-  private static void answer(TokenReviewStatus status, Optional<TokenUser> found) {
+  private static void evaluate(TokenReviewStatus status, Optional<TokenUser> found) {
     if (found.isEmpty()) {
       status.setUser(UserInfo.empty()).setError("invalid bearer token");
       return;

@@ -6,7 +6,7 @@ import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.cache.WatchCache;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.endpoint.ResourceCatalog;
-import dev.keelson.orchestrator.history.read.HistoryPages;
+import dev.keelson.orchestrator.history.read.HistoryHandlers;
 import dev.keelson.orchestrator.server.background.Follower;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 final class AccessCaches {
   private static final long AGE_MILLIS_MAX = 1_000;
-  private static final Wait FOR_ROLES =
+  private static final Wait ROLES_WAIT =
       Wait.atMost(Duration.ofSeconds(10)).backingOff(new Backoff(Duration.ofNanos(500_000), Duration.ofMillis(100)));
 
   private final ObjectStore store;
@@ -49,12 +49,12 @@ final class AccessCaches {
   }
 
   /** Whether the request needs a leader of the embedded store anyway. Other requests must work without one. */
-  boolean guards(ApiCall call) {
+  boolean needsCurrentCaches(ApiCall call) {
     if (store.isExternal()) {
       return false;
     }
     if (call.info().target().isEmpty()) {
-      return call.info().path().startsWith(HistoryPages.PATH);
+      return call.info().path().startsWith(HistoryHandlers.PATH);
     }
     var target = call.target();
     boolean stored = catalog.registry().find(target.version(), target.resource())
@@ -114,7 +114,7 @@ final class AccessCaches {
   /** Polls, because the store drops a request for progress while the watch is behind. */
   private void awaitApplied(long revision) {
     try {
-      if (!FOR_ROLES.until(() -> checkOrRequestProgress(revision))) {
+      if (!ROLES_WAIT.until(() -> checkOrRequestProgress(revision))) {
         throw Refusals.tooManyRequests("this server's RBAC cache is behind the store; try again", 1);
       }
     } catch (InterruptedException _) {

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.server;
 
-import dev.keelson.console.RequestCheck;
+import dev.keelson.console.CsrfCheck;
 import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.authn.Authentication;
 import dev.keelson.orchestrator.authn.Impersonation;
@@ -72,7 +72,7 @@ final class AccessGate implements Gate {
 
   @Override
   public void catchUp(ApiCall call, boolean wasCurrent) {
-    if (call.http() instanceof LocalCall || !caches.guards(call)) {
+    if (call.http() instanceof LocalCall || !caches.needsCurrentCaches(call)) {
       return;
     }
     var user = call.user();
@@ -99,7 +99,7 @@ final class AccessGate implements Gate {
       AuditContext.current().authorized(true, "logging in to the console needs no permission");
       return;
     }
-    refuseForeignPage(call, info);
+    rejectCrossOrigin(call, info);
     if (routes.isSelfAuthorizing(call.method(), info.path()) && user.isAuthenticated()) {
       AuditContext.current().authorized(true, "the route checks permissions itself");
       return;
@@ -117,10 +117,10 @@ final class AccessGate implements Gate {
    * Rejects cross-origin writes to the program's routes. {@code kubectl proxy} adds its credentials to any web page's
    * requests, and unlike resources, some routes accept media types that other origins can send.
    */
-  private static void refuseForeignPage(HttpCall call, RequestInfo info) {
-    if (info.path().startsWith(ProgramRoutes.PREFIX) && call.header("origin").isPresent() && RequestCheck.isUnsafe(call)
-        && call.header(RequestCheck.HEADER).isEmpty()) {
-      ConsoleLogin.requireOwnPage(call);
+  private static void rejectCrossOrigin(HttpCall call, RequestInfo info) {
+    if (info.path().startsWith(ProgramRoutes.PREFIX) && call.header("origin").isPresent() && CsrfCheck.isUnsafe(call)
+        && call.header(CsrfCheck.HEADER).isEmpty()) {
+      ConsoleLogin.requireConsoleRequest(call);
     }
   }
 }

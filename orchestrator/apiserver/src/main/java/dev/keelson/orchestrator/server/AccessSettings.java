@@ -28,6 +28,6 @@ public record AccessSettings(
   public AccessSettings(String issuer, Optional<Path> tokenFile, boolean anonymous, List<String> modes,
       Optional<Path> policyFile, boolean bootstrapTokens, ProxyHeaders proxyHeaders) {
     this(issuer, tokenFile, anonymous, modes, policyFile, bootstrapTokens, proxyHeaders, SingleSignOn.NONE,
-        ConsoleSettings.USUAL);
+        ConsoleSettings.DEFAULT);
   }
 }

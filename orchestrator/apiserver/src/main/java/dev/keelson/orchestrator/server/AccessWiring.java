@@ -5,18 +5,18 @@ import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.authn.Authentication;
 import dev.keelson.orchestrator.authn.BootstrapTokens;
 import dev.keelson.orchestrator.authn.FrontProxyUsers;
+import dev.keelson.orchestrator.authn.LegacyTokens;
 import dev.keelson.orchestrator.authn.ObjectLookup;
 import dev.keelson.orchestrator.authn.ProxyHeaders;
-import dev.keelson.orchestrator.authn.SecretTokens;
 import dev.keelson.orchestrator.authn.ServiceAccountTokens;
 import dev.keelson.orchestrator.authn.StaticTokens;
 import dev.keelson.orchestrator.authn.TokenAuthenticator;
+import dev.keelson.orchestrator.authn.TokenChain;
 import dev.keelson.orchestrator.authn.TokenIssuer;
-import dev.keelson.orchestrator.authn.Tokens;
+import dev.keelson.orchestrator.authz.AbacAuthorizer;
 import dev.keelson.orchestrator.authz.Access;
 import dev.keelson.orchestrator.authz.Authorizer;
 import dev.keelson.orchestrator.authz.FixedAuthorizer;
-import dev.keelson.orchestrator.authz.PolicyFile;
 import dev.keelson.orchestrator.authz.RbacAuthorizer;
 import dev.keelson.orchestrator.authz.RbacIndex;
 import dev.keelson.orchestrator.authz.RbacKind;
@@ -61,7 +61,7 @@ final class AccessWiring implements AutoCloseable {
   private final List<Follower> roleFollowers = new ArrayList<>();
   private final RbacIndex roles = new RbacIndex();
   private final SingleSignOnWiring singleSignOn;
-  private final Tokens tokens;
+  private final TokenChain tokens;
   private final Authorizer authorizer;
   private volatile Consumer<Secret> secretUsed = _ -> {};
 
@@ -74,7 +74,7 @@ final class AccessWiring implements AutoCloseable {
     this.clock = clock;
     this.singleSignOn = new SingleSignOnWiring(settings, clock);
     try {
-      this.tokens = new Tokens(tokens(lookup));
+      this.tokens = new TokenChain(tokens(lookup));
       this.authorizer = singleSignOn.authorizer(this::builtIn);
     } catch (IOException invalid) {
       singleSignOn.close();
@@ -90,23 +90,23 @@ final class AccessWiring implements AutoCloseable {
     // A token that we have signed may be used before the cache contains its account. Other tokens do not cause requests
     // to the store.
     ObjectLookup signed = (plural, namespace, name) -> AccessGate.UNCACHED.isBound()
-        ? lookup.read("", plural, namespace, name) : lookup.sureView("", plural, namespace, name);
+        ? lookup.read("", plural, namespace, name) : lookup.viewOrRead("", plural, namespace, name);
     ObjectLookup cached = (plural, namespace, name) -> AccessGate.UNCACHED.isBound()
         ? lookup.read("", plural, namespace, name) : lookup.view("", plural, namespace, name);
-    var kinds = new ArrayList<TokenAuthenticator>();
+    var authenticators = new ArrayList<TokenAuthenticator>();
     if (settings.tokenFile().isPresent()) {
-      kinds.add(StaticTokens.read(settings.tokenFile().get(), audiences()));
+      authenticators.add(StaticTokens.read(settings.tokenFile().get(), audiences()));
     }
     var requested = keys.derive(now -> new ServiceAccountTokens(now.tokens().verifying(), audiences(), signed, clock));
     var stored = keys.derive(now ->
-        new SecretTokens(now.tokens().verifying(), audiences(), signed, clock, secret -> secretUsed.accept(secret)));
-    kinds.add((token, wanted) -> requested.get().authenticate(token, wanted));
-    kinds.add((token, wanted) -> stored.get().authenticate(token, wanted));
+        new LegacyTokens(now.tokens().verifying(), audiences(), signed, clock, secret -> secretUsed.accept(secret)));
+    authenticators.add((token, wanted) -> requested.get().authenticate(token, wanted));
+    authenticators.add((token, wanted) -> stored.get().authenticate(token, wanted));
     if (settings.bootstrapTokens()) {
-      kinds.add(new BootstrapTokens(cached, audiences(), clock));
+      authenticators.add(new BootstrapTokens(cached, audiences(), clock));
     }
-    kinds.addAll(singleSignOn.tokens(audiences()));
-    return kinds;
+    authenticators.addAll(singleSignOn.tokens(audiences()));
+    return authenticators;
   }
 
   /** Sets the listener after construction, because it writes objects, which needs the authorizer. */
@@ -119,7 +119,7 @@ final class AccessWiring implements AutoCloseable {
     return switch (mode) {
       case "RBAC" -> rbac();
       case "Node" -> nodes();
-      case "ABAC" -> PolicyFile.read(settings.policyFile().orElseThrow());
+      case "ABAC" -> AbacAuthorizer.read(settings.policyFile().orElseThrow());
       case "AlwaysAllow" -> FixedAuthorizer.ALWAYS_ALLOW;
       case "AlwaysDeny" -> FixedAuthorizer.ALWAYS_DENY;
       default -> throw new IllegalArgumentException(mode + " is not built in");
@@ -137,12 +137,12 @@ final class AccessWiring implements AutoCloseable {
 
   private Authorizer nodes() {
     var index = new NodeIndex();
-    follow("", "pods", Observer.reading(Pod::of, index::putPod, index::removePod));
-    follow("", "persistentvolumes", Observer.reading(PersistentVolume::of, index::putVolume, index::removeVolume));
+    follow("", "pods", Observer.ofShared(Pod::of, index::putPod, index::removePod));
+    follow("", "persistentvolumes", Observer.ofShared(PersistentVolume::of, index::putVolume, index::removeVolume));
     follow("storage.k8s.io", "volumeattachments",
-        Observer.reading(VolumeAttachment::of, index::putAttachment, index::removeAttachment));
+        Observer.ofShared(VolumeAttachment::of, index::putAttachment, index::removeAttachment));
     follow("resource.k8s.io", "resourceslices",
-        Observer.reading(ResourceSlice::of, index::putSlice, index::removeSlice));
+        Observer.ofShared(ResourceSlice::of, index::putSlice, index::removeSlice));
     return new NodeAuthorizer(index);
   }
 
@@ -169,9 +169,9 @@ final class AccessWiring implements AutoCloseable {
   }
 
   /** The authentication settings published for aggregated servers, which must trust this server too. */
-  ProxyHeaders announced() {
+  ProxyHeaders publishedProxyHeaders() {
     var own = keys.get().frontProxy().identity().certificate();
-    return settings.proxyHeaders().and(Subject.of(own.getSubjectX500Principal()).commonName());
+    return settings.proxyHeaders().withProxy(Subject.of(own.getSubjectX500Principal()).commonName());
   }
 
   Authorizer authorizer() {

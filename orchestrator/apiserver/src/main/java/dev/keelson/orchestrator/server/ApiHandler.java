@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.server;
 import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.audit.trail.Auditor;
 import dev.keelson.orchestrator.call.ApiCall;
-import dev.keelson.orchestrator.call.Waits;
+import dev.keelson.orchestrator.call.WaitTimer;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.request.RequestReader;
 import dev.keelson.orchestrator.status.Refusal;
@@ -107,7 +107,7 @@ final class ApiHandler implements HttpHandler {
 
   private void serve(ApiCall anonymousCall, Function<RequestInfo, User> authentication) {
     var begun = clock.instant();
-    var waits = new Waits(clock);
+    var waits = new WaitTimer(clock);
     guarded(anonymousCall, () -> {
       boolean wasCurrent = gate.isCurrent();
       var user = authentication.apply(anonymousCall.info());
@@ -122,7 +122,7 @@ final class ApiHandler implements HttpHandler {
         if (call.status() != 0 || Thread.currentThread().isInterrupted()) {
           throw Refusals.unavailable("the request was canceled before it was executed");
         }
-        router.answer(call);
+        router.route(call);
       })));
       traffic.ended(call, Duration.between(begun, clock.instant()), waits.total());
     });
@@ -146,8 +146,9 @@ final class ApiHandler implements HttpHandler {
   private static void refuse(ApiCall call, Refusal refusal) {
     try {
       call.refuse(refusal);
-    } catch (IllegalStateException answered) {
-      LOG.debug("{} {} failed after the response had started", call.http().method(), call.http().path(), answered);
+    } catch (IllegalStateException alreadyStarted) {
+      LOG.debug("{} {} failed after the response had started", call.http().method(), call.http().path(),
+          alreadyStarted);
     }
   }
 }

@@ -12,11 +12,11 @@ import dev.keelson.orchestrator.history.read.LastChanges;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.LiveKeys;
-import dev.keelson.orchestrator.server.background.Announcer;
+import dev.keelson.orchestrator.server.background.EndpointAnnouncer;
 import dev.keelson.orchestrator.server.page.ProgramRoutes;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.user.User;
-import dev.keelson.orchestrator.workload.WorkloadsPage;
+import dev.keelson.orchestrator.workload.WorkloadsHandler;
 import dev.keelson.serving.grpc.CallMetrics;
 import dev.keelson.serving.http.HttpHandler;
 import dev.keelson.serving.http.server.HttpServer;
@@ -43,8 +43,8 @@ public final class ApiServer implements AutoCloseable {
   /** The time that nodes need to see that this server is no longer an endpoint, and to rewrite their rules. */
   private static final Duration PROXY_DELAY = Duration.ofSeconds(2);
 
-  /** How long {@link #retire} waits for requests in flight: the default timeout of a webhook. */
-  private static final Duration REQUESTS_MAX = Duration.ofSeconds(10);
+  /** How long {@link #shutDownGracefully} waits for requests in flight: the default timeout of a webhook. */
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
 
   /** kube-apiserver's limit: twice the size of the largest object in etcd. */
   static final int BODY_BYTES_MAX = 3 << 20;
@@ -70,14 +70,14 @@ public final class ApiServer implements AutoCloseable {
   /**
    * Starts serving.
    *
-   * @param identities a thread-safe random source for generated names, UIDs and addresses
+   * @param random a thread-safe random source for generated names, UIDs and addresses
    * @throws IOException when the port cannot be opened
    */
   public static ApiServer open(ObjectStore store, ApiSettings settings, ClusterKeys keys, InstantSource clock,
-      RandomGenerator identities) throws IOException {
+      RandomGenerator random) throws IOException {
     var parts = new Closer();
     try {
-      return open(store, settings, keys, clock, identities, parts);
+      return open(store, settings, keys, clock, random, parts);
     } catch (IOException | RuntimeException refused) {
       parts.close();
       throw refused;
@@ -85,17 +85,17 @@ public final class ApiServer implements AutoCloseable {
   }
 
   private static ApiServer open(ObjectStore store, ApiSettings settings, ClusterKeys keys, InstantSource clock,
-      RandomGenerator identities, Closer parts) throws IOException {
+      RandomGenerator random, Closer parts) throws IOException {
     var threads = Threads.executor("request");
     parts.add(threads::shutdownNow);
     var serving = keys.serving();
     var tls = Tls.of(serving.key(), serving.chain(), keys.callerAuthorities());
-    var wiring = new Wiring(store, settings, keys, clock, identities, parts);
+    var wiring = new Wiring(store, settings, keys, clock, random, parts);
     var handler = wiring.handler(threads);
     HttpHandler front =
         settings.access().console().enabled() ? new ConsoleHandler(new ConsoleFiles(), handler, threads) : handler;
     var server = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(), front,
-        HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX),
+        HttpServerLimits.DEFAULT.withBodyBytesMax(BODY_BYTES_MAX),
         CallMetrics.NONE, threads);
     handler.suspension().disconnectWith(() -> server.disconnectClients(GRACE));
     parts.add(wiring.announcer()).start();
@@ -103,19 +103,21 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /** Presents these certificates on new connections, from clients and to aggregated servers. */
-  public void show(ClusterKeys keys) throws IOException {
+  public void replaceCertificates(ClusterKeys keys) throws IOException {
     tls.replace(keys.serving().key(), keys.serving().chain(), keys.callerAuthorities());
-    wiring.show(keys);
+    wiring.replaceFrontProxy(keys);
   }
 
-  /** Returns the keys that authenticate and sign. A rotation sets new ones before it calls {@link #show}. */
+  /**
+   * Returns the keys that authenticate and sign. A rotation sets new ones before it calls {@link #replaceCertificates}.
+   */
   public LiveKeys keys() {
     return wiring.keys();
   }
 
   /** Metrics of controllers and scheduler in this process, for {@code /metrics}. */
-  public WorkMetrics work() {
-    return wiring.work();
+  public WorkMetrics workMetrics() {
+    return wiring.workMetrics();
   }
 
   /** Returns the table to which the embedding program adds its own routes. */
@@ -134,15 +136,15 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /** Whether the store serves reads, which takes a quorum. May block. */
-  public boolean isStoreWell() {
-    return wiring.isStoreWell();
+  public boolean isStoreHealthy() {
+    return wiring.isStoreHealthy();
   }
 
   public Webhooks webhooks(boolean isMutating) {
     return wiring.extensions().webhooks(isMutating);
   }
 
-  public WorkloadsPage workloads() {
+  public WorkloadsHandler workloads() {
     return wiring.workloads();
   }
 
@@ -190,10 +192,10 @@ public final class ApiServer implements AutoCloseable {
    *
    * @param delay if empty, two seconds when pods can switch to another server, and otherwise zero
    */
-  public void retire(Optional<Duration> delay) throws InterruptedException {
+  public void shutDownGracefully(Optional<Duration> delay) throws InterruptedException {
     var departure = wiring.announcer().leave();
-    Thread.sleep(delay.orElse(departure == Announcer.Departure.REPLACED ? PROXY_DELAY : Duration.ZERO));
-    server.drain(departure == Announcer.Departure.FAILED ? GRACE : REQUESTS_MAX);
+    Thread.sleep(delay.orElse(departure == EndpointAnnouncer.Departure.REPLACED ? PROXY_DELAY : Duration.ZERO));
+    server.drain(departure == EndpointAnnouncer.Departure.FAILED ? GRACE : DRAIN_TIMEOUT);
   }
 
   @Override

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.server;
 
-import dev.keelson.orchestrator.admission.plugin.Choice;
+import dev.keelson.orchestrator.admission.plugin.PluginFlags;
 import dev.keelson.orchestrator.audit.trail.AuditSettings;
 import dev.keelson.orchestrator.flow.FlowSettings;
 import dev.keelson.orchestrator.history.HistorySettings;
@@ -29,7 +29,7 @@ public record ApiSettings(
     String advertised,
     String serviceRange,
     String nodePortRange,
-    Choice admission,
+    PluginFlags admission,
     AccessSettings access,
     RuntimeConfig runtime,
     FlowSettings flow,

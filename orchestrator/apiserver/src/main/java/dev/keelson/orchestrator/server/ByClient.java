@@ -19,10 +19,10 @@ import java.util.regex.Pattern;
 record ByClient<T>(T listed, T complete) {
   private static final Pattern KUBECTL = Pattern.compile("kubectl(\\.exe)?/");
 
-  static <T> ByClient<T> of(Supplier<Registry> registry, Function<Supplier<Registry>, T> pages) {
-    var complete = pages.apply(registry);
+  static <T> ByClient<T> of(Supplier<Registry> registry, Function<Supplier<Registry>, T> create) {
+    var complete = create.apply(registry);
     return new ByClient<>(
-        registry.get().listsAll() ? complete : pages.apply(() -> registry.get().listed()), complete);
+        registry.get().listsAll() ? complete : create.apply(() -> registry.get().listed()), complete);
   }
 
   T of(ApiCall call) {

@@ -23,7 +23,7 @@ record ConsoleHandler(ConsoleFiles files, HttpHandler api, Executor threads) imp
 
   private void serveFile(HttpCall call) {
     try {
-      files.answer(call);
+      files.serve(call);
     } catch (RuntimeException broken) {
       LOG.error("Failed to handle {} {}", call.method(), call.path(), broken);
       call.respond(500, "", new byte[0]);

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Deadlines implements AutoCloseable {
   /** kube-apiserver's {@code --request-timeout}; a client may only ask for less. */
-  static final Duration LIMIT = Duration.ofSeconds(60);
+  static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
 
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, Threads.platformFactory("deadlines"));
@@ -35,16 +35,16 @@ final class Deadlines implements AutoCloseable {
   boolean run(ApiCall call, Runnable request) {
     var alarm = new Alarm(call, Thread.currentThread());
     long nanos = limit(call).toNanos();
-    var ending = timer.scheduleWithFixedDelay(alarm::fire, nanos, nanos, TimeUnit.NANOSECONDS);
+    var scheduled = timer.scheduleWithFixedDelay(alarm::fire, nanos, nanos, TimeUnit.NANOSECONDS);
     try {
       request.run();
-    } catch (RuntimeException answered) {
+    } catch (RuntimeException failure) {
       if (!alarm.stop()) {
-        throw answered;
+        throw failure;
       }
     } finally {
       var _ = alarm.stop();
-      ending.cancel(false);
+      scheduled.cancel(false);
     }
     return alarm.stop();
   }
@@ -52,11 +52,11 @@ final class Deadlines implements AutoCloseable {
   static Duration limit(ApiCall call) {
     var text = call.query().text("timeout");
     if (text.isEmpty()) {
-      return LIMIT;
+      return REQUEST_TIMEOUT;
     }
     try {
-      var asked = GoDuration.parse(text);
-      return asked.isPositive() && asked.compareTo(LIMIT) < 0 ? asked : LIMIT;
+      var requested = GoDuration.parse(text);
+      return requested.isPositive() && requested.compareTo(REQUEST_TIMEOUT) < 0 ? requested : REQUEST_TIMEOUT;
     } catch (GoSyntaxException wrong) {
       throw Refusals.badRequest("invalid timeout specified in the request URL - " + wrong.text());
     }
@@ -79,15 +79,15 @@ final class Deadlines implements AutoCloseable {
         return;
       }
       if (call.status() != 0) {
-        call.hurry();
+        call.abortIfStalled();
         return;
       }
       try {
         call.refuse(Refusals.timeout("Timeout: request did not complete within the allotted timeout", 0));
         fired = true;
         thread.interrupt();
-      } catch (IllegalStateException answered) {
-        call.hurry();
+      } catch (IllegalStateException failure) {
+        call.abortIfStalled();
       }
     }
 

@@ -6,8 +6,8 @@ import dev.keelson.orchestrator.admission.match.PatchedObjects;
 import dev.keelson.orchestrator.admission.plugin.Extensions;
 import dev.keelson.orchestrator.admission.policy.BoundMutations;
 import dev.keelson.orchestrator.admission.policy.MutatingPolicies;
-import dev.keelson.orchestrator.admission.policy.Policies;
 import dev.keelson.orchestrator.admission.policy.TypeCheck;
+import dev.keelson.orchestrator.admission.policy.ValidatingPolicies;
 import dev.keelson.orchestrator.admission.webhook.MutatingWebhooks;
 import dev.keelson.orchestrator.admission.webhook.ValidatingWebhooks;
 import dev.keelson.orchestrator.admission.webhook.Webhooks;
@@ -22,7 +22,7 @@ import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingAdmissionPolicy;
 import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingAdmissionPolicyBinding;
 import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicyBinding;
-import dev.keelson.orchestrator.verb.Kinds;
+import dev.keelson.orchestrator.verb.KindStrategies;
 import dev.keelson.orchestrator.webhook.HttpsCaller;
 import dev.keelson.serving.lifecycle.Closer;
 import java.time.InstantSource;
@@ -38,7 +38,7 @@ final class ExtensionWiring {
 
   private final Webhooks mutating;
   private final Webhooks validating;
-  private final Policies policies;
+  private final ValidatingPolicies policies;
   private final BoundMutations mutations = new BoundMutations();
   private final Authorizer authorizer;
   private final HttpsCaller caller;
@@ -51,7 +51,7 @@ final class ExtensionWiring {
     this.validating = new Webhooks(lookup, authorizer, ids, clock);
     this.lookup = lookup;
     this.authorizer = authorizer;
-    this.policies = new Policies(lookup, authorizer);
+    this.policies = new ValidatingPolicies(lookup, authorizer);
     this.caller = new HttpsCaller(lookup, random);
     this.converter = new Converter(caller, ids);
   }
@@ -64,7 +64,7 @@ final class ExtensionWiring {
     return converter;
   }
 
-  Extensions plugins(Schema schema, Kinds kinds) {
+  Extensions plugins(Schema schema, KindStrategies kinds) {
     var objects = new PatchedObjects(schema, kinds::defaults);
     return new Extensions(new MutatingPolicies(mutations, lookup, authorizer, objects),
         new MutatingWebhooks(mutating, caller, (resource, object) -> objects.read(resource, object).object()),

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.endpoint.ResourceCatalog;
 import dev.keelson.orchestrator.flow.Dispatcher;
 import dev.keelson.orchestrator.flow.Flow;
 import dev.keelson.orchestrator.flow.FlowReports;
+import dev.keelson.orchestrator.flow.FlowRequest;
 import dev.keelson.orchestrator.flow.FlowSchemas;
 import dev.keelson.orchestrator.flow.FlowSettings;
 import dev.keelson.orchestrator.flow.Pacer;
@@ -13,12 +14,11 @@ import dev.keelson.orchestrator.flow.Ticket;
 import dev.keelson.orchestrator.flow.TimerThread;
 import dev.keelson.orchestrator.flow.Verdict;
 import dev.keelson.orchestrator.flow.WatchStart;
-import dev.keelson.orchestrator.flow.Work;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.server.background.FlowKeeper;
 import dev.keelson.orchestrator.server.background.Follower;
 import dev.keelson.orchestrator.server.background.Follower.Observer;
-import dev.keelson.orchestrator.server.page.Pages;
+import dev.keelson.orchestrator.server.page.PathRouter;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.types.flowcontrol.v1.FlowSchema;
 import dev.keelson.orchestrator.types.flowcontrol.v1.PriorityLevelConfiguration;
@@ -37,7 +37,7 @@ import java.util.concurrent.ExecutionException;
 /** Blocks a request's thread until pacing and its priority level let it execute. Thread-safe. */
 final class FlowControl {
   /** A request may wait for its timeout divided by this, as in kube-apiserver. */
-  private static final int WAIT_SHARE = 4;
+  private static final int WAIT_DIVISOR = 4;
 
   /** The level of controllers and scheduler, whose clients are never paced. */
   private static final String CONTROL_PLANE = "workload-high";
@@ -70,21 +70,21 @@ final class FlowControl {
 
   /** Watches schemas and levels. The dispatcher learns of a level before the classifier, and forgets it after. */
   private void follow(ResourceCatalog catalog, Closer parts) {
-    var ofLevels = Observer.of(PriorityLevelConfiguration::of, level -> {
+    var levelObserver = Observer.of(PriorityLevelConfiguration::of, level -> {
       dispatcher.put(level);
       schemas.putLevel(level);
     }, level -> {
       schemas.removeLevel(level);
       dispatcher.remove(level);
     });
-    var ofSchemas = Observer.of(FlowSchema::of, schemas::put, schemas::remove);
-    var levels = parts.add(Follower.of(catalog, FlowKeeper.GROUP, FlowKeeper.LEVELS, ofLevels));
-    parts.add(Follower.of(catalog, FlowKeeper.GROUP, FlowKeeper.SCHEMAS, ofSchemas)).synced().join();
+    var schemaObserver = Observer.of(FlowSchema::of, schemas::put, schemas::remove);
+    var levels = parts.add(Follower.of(catalog, FlowKeeper.GROUP, FlowKeeper.LEVELS, levelObserver));
+    parts.add(Follower.of(catalog, FlowKeeper.GROUP, FlowKeeper.SCHEMAS, schemaObserver)).synced().join();
     levels.synced().join();
   }
 
   Flow classify(User user, RequestInfo info) {
-    return settings.fairness() ? schemas.of(user, info) : Flow.NONE;
+    return settings.fairness() ? schemas.classify(user, info) : Flow.NONE;
   }
 
   /** Runs a short request or a watch, or throws a refusal with status 429. */
@@ -98,18 +98,18 @@ final class FlowControl {
       }
       return;
     }
-    var timeout = watch ? Deadlines.LIMIT : Deadlines.limit(call);
-    var work = new Work(
-        flow, call.user(), call.info(), sizes.bytes(call), time.nanos() + timeout.toNanos() / WAIT_SHARE);
+    var timeout = watch ? Deadlines.REQUEST_TIMEOUT : Deadlines.limit(call);
+    var work = new FlowRequest(
+        flow, call.user(), call.info(), sizes.bytes(call), time.nanos() + timeout.toNanos() / WAIT_DIVISOR);
     boolean exempt = dispatcher.isExempt(flow);
     // Clients in this process wait in LocalTransport instead.
     boolean local = call.http() instanceof LocalCall;
-    try (var turn = local ? Ticket.FREE : pace(call, work, exempt)) {
-      await(turn, call);
+    try (var paced = local ? Ticket.FREE : pace(call, work, exempt)) {
+      await(paced, call);
       try (var seats = local ? dispatcher.enterAtOnce(work) : dispatcher.enter(work)) {
         await(seats, call);
         if (watch) {
-          WatchStart.run(request, () -> List.of(seats, turn).forEach(Ticket::close));
+          WatchStart.run(request, () -> List.of(seats, paced).forEach(Ticket::close));
         } else {
           inFlight.run(call.info(), exempt, request);
         }
@@ -117,13 +117,13 @@ final class FlowControl {
     }
   }
 
-  private Ticket pace(ApiCall call, Work work, boolean exempt) {
+  private Ticket pace(ApiCall call, FlowRequest work, boolean exempt) {
     if (!settings.pacing()) {
       return Ticket.FREE;
     }
     var agent = exempt ? call.http().header("user-agent").orElse("") : "";
     if (work.flow().level().equals(CONTROL_PLANE) || agent.equals(HOLLOW_NODES)) {
-      pacer.note(work);
+      pacer.recordUnpaced(work);
       return Ticket.FREE;
     }
     return pacer.enter(work, origin(call.user(), exempt, agent, call.http().remoteAddress().getAddress()));
@@ -146,9 +146,9 @@ final class FlowControl {
     }
     try {
       if (ticket.verdict().get() != Verdict.ADMITTED) {
-        throw InFlight.full();
+        throw InFlight.tooManyRequests();
       }
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw Refusals.unavailable("the server is shutting down");
     } catch (ExecutionException impossible) {
@@ -160,13 +160,13 @@ final class FlowControl {
     var families = new ArrayList<>(settings.fairness() ? reports.families() : List.of());
     families.add(Family.labelled("apiserver_current_inflight_requests", Kind.GAUGE,
         "[STABLE] Maximal number of currently used inflight request limit of this apiserver per request kind in last"
-            + " second.", inFlight::now));
+            + " second.", inFlight::executingByKind));
     return families;
   }
 
-  Pages addDebugPages(Pages pages) {
+  PathRouter addDebugRoutes(PathRouter pages) {
     if (settings.fairness()) {
-      reports.pages().forEach((path, text) -> pages.addUnlisted(path,
+      reports.debugEndpoints().forEach((path, text) -> pages.addUnlisted(path,
           call -> call.replyBytes(200, "text/plain; charset=utf-8", text.get().getBytes(StandardCharsets.UTF_8))));
     }
     return pages;

@@ -36,7 +36,7 @@ final class InFlight {
   void run(RequestInfo info, boolean limited, Runnable request) {
     var count = READS.contains(info.verb()) ? reads : writes;
     if (limited && !count.permits().tryAcquire()) {
-      throw full();
+      throw tooManyRequests();
     }
     count.executing().increment();
     try {
@@ -50,13 +50,13 @@ final class InFlight {
   }
 
   /** Returns the numbers of executing requests, by metric labels. */
-  Map<Map<String, String>, Double> now() {
+  Map<Map<String, String>, Double> executingByKind() {
     return Map.of(
         Map.of("request_kind", "readOnly"), reads.executing().doubleValue(),
         Map.of("request_kind", "mutating"), writes.executing().doubleValue());
   }
 
-  static Refusal full() {
+  static Refusal tooManyRequests() {
     return Refusals.tooManyRequests("too many requests, please try again later", RETRY_AFTER_SECONDS);
   }
 }

@@ -6,8 +6,8 @@ import dev.keelson.orchestrator.client.ChangeStream;
 import dev.keelson.orchestrator.client.Transport.Request;
 import dev.keelson.orchestrator.codec.encode.JsonText;
 import dev.keelson.serving.http.AcceptedSocket;
-import dev.keelson.serving.http.AnswerStream;
 import dev.keelson.serving.http.Header;
+import dev.keelson.serving.http.ResponseStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** An in-process request. The handler's thread responds; the client's thread may wait for {@link #status}. */
 final class LocalCall implements InProcessCall {
-  private static final InetSocketAddress HERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+  private static final InetSocketAddress LOOPBACK = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
   private final Request request;
   private final Sink sink;
@@ -31,7 +31,7 @@ final class LocalCall implements InProcessCall {
   private final CompletableFuture<Integer> status = new CompletableFuture<>();
   private volatile Optional<ChangeStream> changes = Optional.empty();
 
-  interface Sink extends AnswerStream {
+  interface Sink extends ResponseStream {
     /** Writes a document as the whole body. */
     default void write(ObjectNode document) {
       write(JsonText.compact(document), () -> { });
@@ -69,8 +69,8 @@ final class LocalCall implements InProcessCall {
 
   @Override
   public String path() {
-    int question = request.target().indexOf('?');
-    var path = question < 0 ? request.target() : request.target().substring(0, question);
+    int queryStart = request.target().indexOf('?');
+    var path = queryStart < 0 ? request.target() : request.target().substring(0, queryStart);
     try {
       return path.indexOf('%') < 0 ? path : URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException notEscaped) {
@@ -85,8 +85,8 @@ final class LocalCall implements InProcessCall {
 
   @Override
   public String rawQuery() {
-    int question = request.target().indexOf('?');
-    return question < 0 ? "" : request.target().substring(question + 1);
+    int queryStart = request.target().indexOf('?');
+    return queryStart < 0 ? "" : request.target().substring(queryStart + 1);
   }
 
   @Override
@@ -129,7 +129,7 @@ final class LocalCall implements InProcessCall {
 
   @Override
   public InetSocketAddress remoteAddress() {
-    return HERE;
+    return LOOPBACK;
   }
 
   @Override
@@ -169,7 +169,7 @@ final class LocalCall implements InProcessCall {
   }
 
   @Override
-  public AnswerStream begin(int code, String contentType, List<Header> more) {
+  public ResponseStream begin(int code, String contentType, List<Header> more) {
     start(code);
     return sink;
   }

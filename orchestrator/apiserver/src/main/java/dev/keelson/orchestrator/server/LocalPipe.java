@@ -15,22 +15,22 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class LocalPipe extends InputStream implements LocalCall.Sink {
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition moved = lock.newCondition();
-  private final Queue<Piece> pieces = new ArrayDeque<>();
+  private final Condition changed = lock.newCondition();
+  private final Queue<Chunk> chunks = new ArrayDeque<>();
   private final List<Runnable> runOnDisconnect = new ArrayList<>();
   private ByteBuffer current = ByteBuffer.allocate(0);
   private boolean ended;
   private boolean disconnected;
 
-  private record Piece(ByteBuffer bytes, Runnable taken) {}
+  private record Chunk(ByteBuffer bytes, Runnable taken) {}
 
   @Override
   public void write(byte[] bytes, Runnable sent) {
     lock.lock();
     try {
       if (!disconnected) {
-        pieces.add(new Piece(ByteBuffer.wrap(bytes), sent));
-        moved.signalAll();
+        chunks.add(new Chunk(ByteBuffer.wrap(bytes), sent));
+        changed.signalAll();
       }
     } finally {
       lock.unlock();
@@ -42,14 +42,14 @@ final class LocalPipe extends InputStream implements LocalCall.Sink {
     lock.lock();
     try {
       ended = true;
-      moved.signalAll();
+      changed.signalAll();
     } finally {
       lock.unlock();
     }
   }
 
   @Override
-  public void breakOff() {
+  public void abort() {
     close();
   }
 
@@ -85,21 +85,21 @@ final class LocalPipe extends InputStream implements LocalCall.Sink {
 
   /** Waits for a non-empty chunk. Returns false at the end of the stream. */
   private boolean next() {
-    Piece piece;
+    Chunk chunk;
     lock.lock();
     try {
-      while (pieces.isEmpty() && !ended && !disconnected) {
-        moved.awaitUninterruptibly();
+      while (chunks.isEmpty() && !ended && !disconnected) {
+        changed.awaitUninterruptibly();
       }
-      piece = disconnected ? null : pieces.poll();
+      chunk = disconnected ? null : chunks.poll();
     } finally {
       lock.unlock();
     }
-    if (piece == null) {
+    if (chunk == null) {
       return false;
     }
-    current = piece.bytes();
-    piece.taken().run();
+    current = chunk.bytes();
+    chunk.taken().run();
     return current.hasRemaining() || next();
   }
 
@@ -109,10 +109,10 @@ final class LocalPipe extends InputStream implements LocalCall.Sink {
     lock.lock();
     try {
       disconnected = true;
-      pieces.clear();
+      chunks.clear();
       actions = List.copyOf(runOnDisconnect);
       runOnDisconnect.clear();
-      moved.signalAll();
+      changed.signalAll();
     } finally {
       lock.unlock();
     }

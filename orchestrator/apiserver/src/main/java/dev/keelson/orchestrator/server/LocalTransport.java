@@ -44,12 +44,12 @@ final class LocalTransport implements Transport {
   }
 
   @Override
-  public Answer send(Request request) {
+  public Response send(Request request) {
     var body = new WholeBody();
     var call = new LocalCall(request, program, body);
     if (request.target().startsWith(LEADER_LEASES)) {
       handler.serve(call, user);
-      return body.answer(call.status().getNow(0));
+      return body.toResponse(call.status().getNow(0));
     }
     try {
       slots.acquire();
@@ -58,38 +58,39 @@ final class LocalTransport implements Transport {
       } finally {
         slots.release();
       }
-    } catch (InterruptedException ending) {
-      throw interrupted(ending);
+    } catch (InterruptedException cause) {
+      throw interrupted(cause);
     }
-    return body.answer(call.status().getNow(0));
+    return body.toResponse(call.status().getNow(0));
   }
 
   @Override
-  public Flow open(Request request) {
+  public StreamingResponse open(Request request) {
     var pipe = new LocalPipe();
     var call = new LocalCall(request, program, pipe);
     Threads.start("local " + request.target(), () -> handler.serve(call, user));
     try {
-      return new Flow(call.status().get(), pipe, call.changes());
-    } catch (InterruptedException ending) {
+      return new StreamingResponse(call.status().get(), pipe, call.changes());
+    } catch (InterruptedException cause) {
       pipe.close();
-      throw interrupted(ending);
+      throw interrupted(cause);
     } catch (ExecutionException impossible) {
       throw new IllegalStateException("failed to get the response status", impossible);
     }
   }
 
-  private static Unreachable interrupted(InterruptedException ending) {
+  private static Unreachable interrupted(InterruptedException cause) {
     Thread.currentThread().interrupt();
-    return new Unreachable("interrupted", ending);
+    return new Unreachable("interrupted", cause);
   }
 
   private static final class WholeBody implements LocalCall.Sink {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);
     private Optional<ObjectNode> document = Optional.empty();
 
-    Answer answer(int status) {
-      return document.map(tree -> new Answer(status, tree)).orElseGet(() -> new Answer(status, bytes.toByteArray()));
+    Response toResponse(int status) {
+      return document.map(tree -> new Response(status, tree))
+          .orElseGet(() -> new Response(status, bytes.toByteArray()));
     }
 
     @Override
@@ -98,8 +99,8 @@ final class LocalTransport implements Transport {
     }
 
     @Override
-    public void write(byte[] piece, Runnable sent) {
-      bytes.writeBytes(piece);
+    public void write(byte[] chunk, Runnable sent) {
+      bytes.writeBytes(chunk);
       sent.run();
     }
 
@@ -107,7 +108,7 @@ final class LocalTransport implements Transport {
     public void end() {}
 
     @Override
-    public void breakOff() {}
+    public void abort() {}
 
     @Override
     public void onDisconnect(Runnable disconnected) {}

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.server;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.apply.Conversion;
 import dev.keelson.orchestrator.custom.Converter;
-import dev.keelson.orchestrator.resource.Custom;
+import dev.keelson.orchestrator.resource.CrdVersion;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.types.ApiObject;
@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Converts a custom resource for its field managers by its CRD's webhook; {@code own} is the writer's apiVersion. */
-record ManagerConversion(Converter converter, Custom custom, String own) implements Conversion {
+record ManagerConversion(Converter converter, CrdVersion custom, String own) implements Conversion {
   static Conversion of(Resource resource, Converter converter) {
-    return resource.custom().filter(Custom::isConvertedElsewhere)
+    return resource.custom().filter(CrdVersion::hasConversionWebhook)
         .<Conversion>map(custom -> new ManagerConversion(converter, custom, resource.version().toString()))
         .orElse(NONE);
   }

@@ -3,11 +3,11 @@ package dev.keelson.orchestrator.server;
 import dev.keelson.orchestrator.aggregate.Aggregator;
 import dev.keelson.orchestrator.aggregate.Availability;
 import dev.keelson.orchestrator.call.ApiCall;
-import dev.keelson.orchestrator.discovery.DiscoveryPages;
+import dev.keelson.orchestrator.discovery.DiscoveryHandler;
 import dev.keelson.orchestrator.endpoint.Endpoints;
 import dev.keelson.orchestrator.measure.ResourceMetrics;
 import dev.keelson.orchestrator.release.Release;
-import dev.keelson.orchestrator.server.page.Pages;
+import dev.keelson.orchestrator.server.page.PathRouter;
 import dev.keelson.orchestrator.server.page.ProgramRoutes;
 import dev.keelson.orchestrator.session.ConsoleLogin;
 import java.util.Optional;
@@ -15,21 +15,21 @@ import java.util.Optional;
 /** Finds the handler of a request. */
 record Router(
     Aggregator others, Availability availability, ResourceMetrics metrics, Endpoints endpoints,
-    ByClient<DiscoveryPages> discovery, ProgramRoutes program, Optional<ConsoleLogin> console, Pages pages,
+    ByClient<DiscoveryHandler> discovery, ProgramRoutes program, Optional<ConsoleLogin> console, PathRouter pages,
     Release release) {
-  void answer(ApiCall call) {
-    if (others.answer(call, availability)) {
+  void route(ApiCall call) {
+    if (others.tryForward(call, availability)) {
       return;
     }
     if (call.info().target().filter(target -> target.version().equals(ResourceMetrics.VERSION)).isPresent()) {
-      metrics.answer(call);
+      metrics.handle(call);
     } else if (call.info().target().isPresent()) {
-      if (!endpoints.answer(call)) {
-        Pages.unknown(call);
+      if (!endpoints.tryServe(call)) {
+        PathRouter.replyNotFound(call);
       }
-    } else if (!discovery.of(call).answer(call) && !program.answer(call)
-        && !(console.isPresent() && console.get().answer(call))) {
-      pages.answer(call);
+    } else if (!discovery.of(call).tryServe(call) && !program.tryServe(call)
+        && !(console.isPresent() && console.get().tryServe(call))) {
+      pages.route(call);
     }
   }
 }

@@ -12,18 +12,18 @@ import dev.keelson.orchestrator.rules.network.NetworkRules;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.types.core.v1.Service;
-import dev.keelson.orchestrator.verb.Claims;
+import dev.keelson.orchestrator.verb.ServiceAllocations;
 import java.util.ArrayList;
 import java.util.Optional;
 
 /** Allocates addresses and ports for Services; other kinds need no allocation. */
-final class ServiceClaims implements Claims {
+final class ServiceClaims implements ServiceAllocations {
   private static final Allocation NOTHING = new Allocation() {
     @Override
-    public void keep() {}
+    public void commit() {}
 
     @Override
-    public void giveBack() {}
+    public void rollBack() {}
   };
 
   private final ServiceAllocator allocator;

@@ -51,7 +51,7 @@ final class SingleSignOnWiring implements AutoCloseable {
 
   /** Creates the authenticators in kube-apiserver's order. They follow those for the server's own tokens. */
   List<TokenAuthenticator> tokens(List<String> audiences) throws IOException {
-    var kinds = new ArrayList<TokenAuthenticator>();
+    var authenticators = new ArrayList<TokenAuthenticator>();
     if (settings.issuer().isPresent() || settings.authenticationConfig().isPresent()) {
       var oidc = parts.add(new OidcTokens(audiences, clock));
       oidc.configure(settings.issuer().stream().toList());
@@ -59,11 +59,11 @@ final class SingleSignOnWiring implements AutoCloseable {
         follow(settings.authenticationConfig().get(), oidc);
       }
       families.addAll(oidc.families());
-      kinds.add(oidc);
+      authenticators.add(oidc);
       issuers = Optional.of(oidc);
     }
-    settings.tokenWebhook().ifPresent(webhook -> kinds.add(new WebhookTokens(webhook, audiences, clock)));
-    return kinds;
+    settings.tokenWebhook().ifPresent(webhook -> authenticators.add(new WebhookTokens(webhook, audiences, clock)));
+    return authenticators;
   }
 
   private void follow(Path path, OidcTokens oidc) throws IOException {

@@ -31,7 +31,7 @@ final class StartRetries {
           return false;
         }
       });
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw refusals.getLast();
     }

@@ -20,14 +20,14 @@ public final class Suspension {
   private final InstantSource clock;
   private volatile BooleanSupplier isSuspended = () -> false;
   private volatile Runnable disconnect = () -> { };
-  private volatile Instant disconnected = Instant.EPOCH;
+  private volatile Instant lastDisconnect = Instant.EPOCH;
 
   Suspension(InstantSource clock) {
     this.clock = clock;
   }
 
   /** Sets the condition, which is evaluated for each request. */
-  public void when(BooleanSupplier condition) {
+  public void suspendWhile(BooleanSupplier condition) {
     isSuspended = condition;
   }
 
@@ -36,8 +36,8 @@ public final class Suspension {
    * done and no request was served since, because it would only break the connections of health checks.
    */
   public void disconnectClients() {
-    if (Duration.between(disconnected, clock.instant()).abs().compareTo(DISCONNECT_PERIOD) > 0) {
-      disconnected = clock.instant();
+    if (Duration.between(lastDisconnect, clock.instant()).abs().compareTo(DISCONNECT_PERIOD) > 0) {
+      lastDisconnect = clock.instant();
       disconnect.run();
     }
   }
@@ -49,8 +49,8 @@ public final class Suspension {
   /** Throws a refusal if the server is suspended. */
   void check() {
     if (!isSuspended.getAsBoolean()) {
-      if (!disconnected.equals(Instant.EPOCH)) {
-        disconnected = Instant.EPOCH;
+      if (!lastDisconnect.equals(Instant.EPOCH)) {
+        lastDisconnect = Instant.EPOCH;
       }
       return;
     }

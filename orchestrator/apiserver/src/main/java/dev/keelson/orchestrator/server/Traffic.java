@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.server;
 
 import dev.keelson.orchestrator.call.ApiCall;
-import dev.keelson.orchestrator.call.Waits;
+import dev.keelson.orchestrator.call.WaitTimer;
 import dev.keelson.orchestrator.flow.Flow;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.server.metrics.CertificateExpiry;
@@ -56,15 +56,15 @@ final class Traffic implements AutoCloseable {
 
   private void queue(ApiCall call, Flow flow, Runnable request) {
     var started = new AtomicBoolean();
-    Waits.begin();
+    WaitTimer.begin();
     try {
       flowControl.run(call, flow, () -> {
-        Waits.end();
+        WaitTimer.end();
         started.set(true);
         request.run();
       });
     } catch (Refusal refused) {
-      Waits.end();
+      WaitTimer.end();
       if (!started.get() && refused.code() == 429) {
         metrics.terminated(call.info(), refused.code());
       }
@@ -73,7 +73,7 @@ final class Traffic implements AutoCloseable {
   }
 
   private void runLong(ApiCall call, Runnable request) {
-    var end = metrics.lasts(call.info());
+    var end = metrics.startLongRunning(call.info());
     try {
       request.run();
     } finally {
@@ -87,9 +87,9 @@ final class Traffic implements AutoCloseable {
   }
 
   void ended(ApiCall call, Duration took, Duration waited) {
-    boolean lasts = isStream(call) || call.info().verb().equals("watch");
+    boolean longRunning = isStream(call) || call.info().verb().equals("watch");
     metrics.ended(call.info(), call.contentType().equals(APPLY), call.status(), took,
-        lasts ? Optional.empty() : Optional.of(took.minus(waited)));
+        longRunning ? Optional.empty() : Optional.of(took.minus(waited)));
   }
 
   List<Family> families() {

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.session;
 
 import dev.keelson.console.ConsoleFiles;
-import dev.keelson.console.RequestCheck;
+import dev.keelson.console.CsrfCheck;
 import dev.keelson.orchestrator.authn.Authentication;
 import dev.keelson.orchestrator.authn.Credential;
 import dev.keelson.orchestrator.authn.oidc.CodeFlow;
@@ -32,7 +32,7 @@ public final class ConsoleLogin {
   private final CookieSessions sessions;
   private final Tickets tickets;
   private final OidcLogin oidc;
-  private final SessionPage page;
+  private final ConsoleSessionHandler sessionHandler;
 
   /**
    * Reads nothing from the store before the first request.
@@ -47,7 +47,7 @@ public final class ConsoleLogin {
         new Sessions(new StoredLogins(store, "sessions", Limits.SESSION_LIFETIME, clock, random)), authentication);
     this.tickets = new Tickets(new StoredLogins(store, "tickets", Limits.TICKET_LIFETIME, clock, random), sessions);
     this.oidc = new OidcLogin(provider, settings, authentication, tickets, clock, random);
-    this.page = new SessionPage(sessions, tickets, oidc, servers, clock);
+    this.sessionHandler = new ConsoleSessionHandler(sessions, tickets, oidc, servers, clock);
   }
 
   /** Whether the path is a login route. These need no permission, and no credentials. */
@@ -71,30 +71,30 @@ public final class ConsoleLogin {
   /** Also true for console requests without a cookie: they need 401, which triggers a login, rather than 403. */
   private static boolean usesSession(HttpCall call, RequestInfo info) {
     boolean hasCookie = CookieSessions.COOKIE.read(call).isPresent();
-    if ((!hasCookie && call.header(RequestCheck.HEADER).isEmpty()) || !Credential.of(call).isEmpty()
+    if ((!hasCookie && call.header(CsrfCheck.HEADER).isEmpty()) || !Credential.of(call).isEmpty()
         || info.target().filter(target -> target.subresource().equals("proxy")).isPresent()) {
       return false;
     }
-    if (RequestCheck.isUnsafe(call)) {
-      requireOwnPage(call);
+    if (CsrfCheck.isUnsafe(call)) {
+      requireConsoleRequest(call);
     }
-    return RequestCheck.problem(call).isEmpty();
+    return CsrfCheck.problem(call).isEmpty();
   }
 
   /** Throws a refusal with status 403 unless the console's page has sent the request. */
-  public static void requireOwnPage(HttpCall call) {
-    RequestCheck.problem(call).ifPresent(problem -> {
+  public static void requireConsoleRequest(HttpCall call) {
+    CsrfCheck.problem(call).ifPresent(problem -> {
       throw new Refusal(Reason.FORBIDDEN, "forbidden: " + problem);
     });
   }
 
   /** Handles a request, or returns false if its path is not a login route. */
-  public boolean answer(ApiCall call) {
+  public boolean tryServe(ApiCall call) {
     var path = call.info().path();
     if (path.equals(SESSION)) {
-      page.answer(call);
+      sessionHandler.handle(call);
     } else if (isLoginPath(path)) {
-      oidc.answer(call);
+      oidc.handle(call);
     }
     return isLoginPath(path);
   }

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param scopes {@code --console-oidc-scopes}
  */
 public record ConsoleSettings(boolean enabled, Optional<Path> clientSecretFile, List<String> scopes) {
-  public static final ConsoleSettings USUAL =
+  public static final ConsoleSettings DEFAULT =
       new ConsoleSettings(true, Optional.empty(), List.of("openid", "email", "profile"));
 
   public ConsoleSettings {

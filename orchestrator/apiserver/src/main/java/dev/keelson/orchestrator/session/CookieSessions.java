@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.session;
 
 import dev.keelson.console.ConsoleCookie;
+import dev.keelson.console.CsrfCheck;
 import dev.keelson.console.PageKey;
-import dev.keelson.console.RequestCheck;
 import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.authn.Authentication;
 import dev.keelson.orchestrator.authn.Credential;
@@ -19,7 +19,7 @@ record CookieSessions(Sessions sessions, Authentication authentication) {
   /** The audit annotation with the user who has logged in, since the request itself is anonymous. */
   private static final String LOGIN = "keelson.dev/console-login";
 
-  /** Returns the user of a valid session, if any. The request must have passed the {@link RequestCheck}. */
+  /** Returns the user of a valid session, if any. The request must have passed the {@link CsrfCheck}. */
   Optional<User> user(HttpCall call) {
     return handle(call).flatMap(sessions::find).filter(login -> PageKey.matches(call, login.pageKey()))
         .flatMap(this::user);

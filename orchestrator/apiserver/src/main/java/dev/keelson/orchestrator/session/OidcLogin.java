@@ -62,7 +62,7 @@ final class OidcLogin {
   }
 
   /** Handles {@link #START} or {@link #CALLBACK}, always with a redirect. */
-  void answer(ApiCall call) {
+  void handle(ApiCall call) {
     if (!call.http().method().equals("GET")) {
       throw Refusals.methodNotAllowed();
     }
@@ -92,7 +92,7 @@ final class OidcLogin {
 
   private void start(ApiCall call, CodeFlow flow) throws IOException {
     var secret = Secret.generate(random);
-    var next = URLEncoder.encode(page(call.query().text("next")), UTF_8);
+    var next = URLEncoder.encode(safeRedirectPath(call.query().text("next")), UTF_8);
     redirect(call, flow.authorizationUrl(attempt(call.http(), secret), settings.scopes()),
         COOKIE.set(call.http(), secret.text() + "." + next, Limits.OIDC_LIFETIME));
   }
@@ -116,7 +116,7 @@ final class OidcLogin {
     var user = authentication.verify(credential)
         .orElseThrow(() -> new IOException("the ID token is too long, or its issuer is no longer configured"));
     // The page starts the session itself, because only it has the key that the session will require.
-    redirect(call, page(decode(cookie[cookie.length - 1])) + "#ticket=" + tickets.create(user, credential),
+    redirect(call, safeRedirectPath(decode(cookie[cookie.length - 1])) + "#ticket=" + tickets.create(user, credential),
         COOKIE.clear(http));
   }
 
@@ -125,7 +125,7 @@ final class OidcLogin {
         secret.derive("state"), secret.derive("nonce"), secret.derive("verifier"));
   }
 
-  private static String page(String wanted) {
+  private static String safeRedirectPath(String wanted) {
     return NEXT.matcher(wanted).matches() ? wanted : ConsoleFiles.ROOT;
   }
 

@@ -68,7 +68,7 @@ final class Sessions {
       return pending.computeIfAbsent(key(handle), _ -> startLookup(handle)).get();
     } catch (ExecutionException outage) {
       return false;
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw Refusals.unavailable("the server is shutting down");
     }

@@ -40,7 +40,7 @@ final class StoredLogins {
 
   Handle create(User user, Credential credential, String pageKey) {
     var handle = Handle.generate(user.name(), random);
-    makeRoom(handle.owner());
+    evictOldest(handle.owner());
     if (!user.isIn(Names.MASTERS) && store.count(prefix) >= Limits.TOTAL_MAX) {
       throw Refusals.tooManyRequests("the cluster has reached its limit of " + Limits.TOTAL_MAX + " console " + plural
           + ": try again when some have expired", RETRY_AFTER_SECONDS);
@@ -50,7 +50,7 @@ final class StoredLogins {
     return handle;
   }
 
-  private void makeRoom(String owner) {
+  private void evictOldest(String owner) {
     var own = new ArrayList<Stored>();
     StoreScan.forEach(store, prefix + owner + "/", own::add);
     own.stream().sorted(Comparator.comparingLong(Stored::revision).reversed()).skip(Limits.PER_USER_MAX - 1)
@@ -64,7 +64,7 @@ final class StoredLogins {
   /** Deletes and returns a login. Among concurrent callers on all servers, only one gets it. */
   Optional<Login> remove(Handle handle) {
     return store.get(prefix + handle.key()).object()
-        .filter(stored -> store.delete(stored.key(), stored.revision()) instanceof Swap.Made)
+        .filter(stored -> store.delete(stored.key(), stored.revision()) instanceof Swap.Succeeded)
         .flatMap(stored -> open(handle, stored));
   }
 

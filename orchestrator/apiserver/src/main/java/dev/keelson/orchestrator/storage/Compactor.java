@@ -43,21 +43,21 @@ public final class Compactor implements AutoCloseable {
   }
 
   /** Returns a compactor whose worker does not start; the caller runs each round. */
-  static Compactor byHand(ObjectStore store) {
+  static Compactor withoutWorker(ObjectStore store) {
     return new Compactor(store, Workers.SYSTEM);
   }
 
-  void round() {
-    byte[] note = Long.toString(target).getBytes(StandardCharsets.US_ASCII);
-    switch (store.replace(KEY, note, keyRevision)) {
-      case Swap.Made(long revision) -> {
+  void compactOnce() {
+    byte[] marker = Long.toString(target).getBytes(StandardCharsets.US_ASCII);
+    switch (store.replace(KEY, marker, keyRevision)) {
+      case Swap.Succeeded(long revision) -> {
         if (target != 0) {
           store.compact(target);
         }
         keyRevision = revision;
         target = revision;
       }
-      case Swap.Lost(var current) -> {
+      case Swap.Conflict(var current) -> {
         keyRevision = current.map(Stored::revision).orElse(0L);
         target = store.currentRevision();
       }
@@ -71,7 +71,7 @@ public final class Compactor implements AutoCloseable {
 
   private Next compact() {
     try {
-      round();
+      compactOnce();
     } catch (Refusal transientFailure) {
       LOG.info("Failed to compact the store's history; will retry: {}", transientFailure.text());
     }

@@ -26,9 +26,9 @@ public final class Keys {
     return end;
   }
 
-  /** Returns {@link #ORDER} for comparisons with {@code asked}, or Java's faster order if that is equivalent. */
-  public static Comparator<String> orderAround(String asked) {
-    return asked.chars().allMatch(c -> c < Character.MIN_SURROGATE) ? Comparator.naturalOrder() : ORDER;
+  /** Returns {@link #ORDER} for comparisons with {@code probe}, or Java's faster order if that is equivalent. */
+  public static Comparator<String> orderFor(String probe) {
+    return probe.chars().allMatch(c -> c < Character.MIN_SURROGATE) ? Comparator.naturalOrder() : ORDER;
   }
 
   private static int compare(String left, String right) {

@@ -8,7 +8,7 @@ public final class Limits {
    * How long a call to the store may take, including etcd's own timeout of 7 s. A write request has 34 s, and its
    * client should learn within that time that the store is unavailable.
    */
-  public static final Duration CALL_MAX = Duration.ofSeconds(10);
+  public static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
   /** The default size of a page: half a mebibyte with objects of 1 KB, half a gigabyte with 1 MB. */
   public static final int PAGE_ROWS = 500;

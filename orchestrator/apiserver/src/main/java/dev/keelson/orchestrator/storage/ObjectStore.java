@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
  * the result is unknown unless the refusal asks for a retry. Callers must not change arrays after passing them in.
  */
 public interface ObjectStore extends AutoCloseable {
-  Found get(String key);
+  GetResult get(String key);
 
   /** Returns the new revision, or empty if the key exists. {@code ttlSeconds} is a minimum; 0 means no expiry. */
   OptionalLong create(String key, byte[] value, long ttlSeconds);
@@ -56,12 +56,12 @@ public interface ObjectStore extends AutoCloseable {
   void deleteRange(String from, String to);
 
   /** Whether optional data of this size leaves enough of the quota to other writes. True if that is not known. */
-  default boolean hasSpare(int bytes) {
+  default boolean hasSpareQuota(int bytes) {
     return true;
   }
 
-  /** Whether the disk of this server's member is nearly full; then {@link #hasSpare} is false too. */
-  default boolean isDiskShort() {
+  /** Whether the disk of this server's member is nearly full; then {@link #hasSpareQuota} is false too. */
+  default boolean isDiskNearlyFull() {
     return false;
   }
 
@@ -70,7 +70,7 @@ public interface ObjectStore extends AutoCloseable {
     return OptionalLong.empty();
   }
 
-  PageAnswer page(PageQuery query);
+  PageResult page(PageQuery query);
 
   long count(String prefix);
 

@@ -24,8 +24,8 @@ public record PageQuery(String prefix, String from, int limit, long revision) {
   }
 
   /** Returns the query for the next page, at the same revision. */
-  public PageQuery after(PageAnswer.Page page) {
-    long moment = revision == 0 ? page.revision() : revision;
-    return new PageQuery(prefix, page.objects().getLast().key() + '\0', limit, moment);
+  public PageQuery after(PageResult.Page page) {
+    long readRevision = revision == 0 ? page.revision() : revision;
+    return new PageQuery(prefix, page.objects().getLast().key() + '\0', limit, readRevision);
   }
 }

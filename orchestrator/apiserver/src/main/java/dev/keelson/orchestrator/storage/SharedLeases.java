@@ -15,7 +15,7 @@ import java.util.function.LongUnaryOperator;
  */
 public final class SharedLeases {
   private record Lease(long id, Instant until, int keys) {
-    boolean takesOneMore(Instant now) {
+    boolean isReusable(Instant now) {
       return keys < Limits.LEASE_KEYS_MAX && now.isBefore(until);
     }
   }
@@ -40,7 +40,7 @@ public final class SharedLeases {
     try {
       Instant now = time.instant();
       Lease known = newest.get(ttlSeconds);
-      Lease lease = known != null && known.takesOneMore(now) ? known : granted(ttlSeconds, now);
+      Lease lease = known != null && known.isReusable(now) ? known : grantNew(ttlSeconds, now);
       newest.put(ttlSeconds, new Lease(lease.id(), lease.until(), lease.keys() + 1));
       return lease.id();
     } finally {
@@ -48,7 +48,7 @@ public final class SharedLeases {
     }
   }
 
-  private Lease granted(long ttlSeconds, Instant now) {
+  private Lease grantNew(long ttlSeconds, Instant now) {
     long shared = Math.min(Limits.LEASE_SHARED_MAX.toSeconds(), ttlSeconds / Limits.LEASE_SHARED_DIVISOR);
     newest.values().removeIf(lease -> !now.isBefore(lease.until()));
     return new Lease(grant.applyAsLong(ttlSeconds + shared), now.plus(Duration.ofSeconds(shared)), 0);

@@ -17,8 +17,8 @@ public final class StoreRefusals {
 
   private static final String ATTACHMENT = "failed to store an attachment: ";
 
-  /** The errors for {@link #isUnfit}. The third is from gRPC, for a message far above the store's limit. */
-  private static final List<String> UNFIT = List.of("etcdserver: mvcc: database space exceeded",
+  /** The errors for {@link #maySucceedInPart}. The third is from gRPC, for a message far above the store's limit. */
+  private static final List<String> RETRY_SMALLER = List.of("etcdserver: mvcc: database space exceeded",
       "etcdserver: request is too large", "code = RESOURCE_EXHAUSTED", "etcdserver: permission denied", ATTACHMENT);
 
   /** The prefix of etcd's own error messages. */
@@ -35,12 +35,12 @@ public final class StoreRefusals {
   }
 
   /** Whether the store has refused a write for its size, keys or attachments, so that a part may still succeed. */
-  public static boolean isUnfit(Refusal refusal) {
-    return UNFIT.stream().anyMatch(refusal.text()::contains);
+  public static boolean maySucceedInPart(Refusal refusal) {
+    return RETRY_SMALLER.stream().anyMatch(refusal.text()::contains);
   }
 
   /** Returns the error for a write that was not executed because an attachment could not be prepared. */
-  static Refusal unfitAttachment(Refusal cause) {
+  static Refusal attachmentFailed(Refusal cause) {
     return new Refusal(Reason.UNKNOWN, ATTACHMENT + cause.text(), Details.NONE);
   }
 

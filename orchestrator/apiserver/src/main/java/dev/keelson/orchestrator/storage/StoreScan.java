@@ -18,7 +18,7 @@ public final class StoreScan {
 
   /** Visits the page that starts at the key {@code from}, and returns where the next one starts. */
   public static Optional<String> page(ObjectStore store, String prefix, String from, Consumer<Stored> visitor) {
-    var page = (PageAnswer.Page) store.page(new PageQuery(prefix, from, PAGE_ROWS, 0));
+    var page = (PageResult.Page) store.page(new PageQuery(prefix, from, PAGE_ROWS, 0));
     page.objects().forEach(visitor);
     return page.more() ? Optional.of(page.objects().getLast().key() + '\0') : Optional.empty();
   }

@@ -5,8 +5,8 @@ import java.util.Optional;
 /** The result of a compare-and-set. */
 public sealed interface Swap {
   /** The write succeeded, at {@code revision}. */
-  record Made(long revision) implements Swap {}
+  record Succeeded(long revision) implements Swap {}
 
   /** The comparison failed. {@code current} is the stored version, if the key exists. */
-  record Lost(Optional<Stored> current) implements Swap {}
+  record Conflict(Optional<Stored> current) implements Swap {}
 }

@@ -36,9 +36,9 @@ public final class TransformedStore implements ObjectStore {
   }
 
   @Override
-  public Found get(String key) {
+  public GetResult get(String key) {
     var found = store.get(key);
-    return new Found(found.object().map(transformer::fromStore), found.revision());
+    return new GetResult(found.object().map(transformer::fromStore), found.revision());
   }
 
   @Override
@@ -63,7 +63,7 @@ public final class TransformedStore implements ObjectStore {
       return attachments.stream()
           .map(each -> new Attachment(each.key(), transformer.toStore(each.key(), each.value()))).toList();
     } catch (Refusal refusal) {
-      throw StoreRefusals.unfitAttachment(refusal);
+      throw StoreRefusals.attachmentFailed(refusal);
     }
   }
 
@@ -78,13 +78,13 @@ public final class TransformedStore implements ObjectStore {
   }
 
   @Override
-  public boolean hasSpare(int bytes) {
-    return store.hasSpare(bytes);
+  public boolean hasSpareQuota(int bytes) {
+    return store.hasSpareQuota(bytes);
   }
 
   @Override
-  public boolean isDiskShort() {
-    return store.isDiskShort();
+  public boolean isDiskNearlyFull() {
+    return store.isDiskNearlyFull();
   }
 
   @Override
@@ -109,14 +109,14 @@ public final class TransformedStore implements ObjectStore {
   }
 
   private Swap read(Swap swap) {
-    return swap instanceof Swap.Lost(var current) ? new Swap.Lost(current.map(transformer::fromStore)) : swap;
+    return swap instanceof Swap.Conflict(var current) ? new Swap.Conflict(current.map(transformer::fromStore)) : swap;
   }
 
   @Override
-  public PageAnswer page(PageQuery query) {
-    var answer = store.page(query);
-    if (!(answer instanceof PageAnswer.Page page)) {
-      return answer;
+  public PageResult page(PageQuery query) {
+    var result = store.page(query);
+    if (!(result instanceof PageResult.Page page)) {
+      return result;
     }
     var objects = new ArrayList<Stored>(page.objects().size());
     for (var stored : page.objects()) {
@@ -126,10 +126,10 @@ public final class TransformedStore implements ObjectStore {
         if (query.revision() == 0 || isCurrent(stored)) {
           throw unreadable;
         }
-        return new PageAnswer.Compacted();
+        return new PageResult.Compacted();
       }
     }
-    return new PageAnswer.Page(objects, page.revision(), page.more(), page.count());
+    return new PageResult.Page(objects, page.revision(), page.more(), page.count());
   }
 
   private boolean isCurrent(Stored stored) {

@@ -21,7 +21,7 @@ public final class PodBinding {
    * @param now the time for the condition, in RFC 3339
    * @throws dev.keelson.orchestrator.status.Refusal 409 if the pod is already bound, terminating or gated
    */
-  public static Pod applied(Pod pod, Binding binding, String now) {
+  public static Pod bind(Pod pod, Binding binding, String now) {
     var name = pod.name();
     var node = binding.target().name();
     var assigned = pod.shallowCopy().setMetadata(pod.metadata().shallowCopy());
@@ -81,17 +81,17 @@ public final class PodBinding {
   }
 
   private static void markScheduled(PodStatus status, String now) {
-    var known = status.condition(CONDITION).orElse(PodCondition.ABSENT);
+    var existing = status.condition(CONDITION).orElse(PodCondition.ABSENT);
     var condition = PodCondition.empty().setType(CONDITION).setStatus("True");
     condition.setNull(PodCondition.LAST_PROBE_TIME_FIELD);
-    if (known.isTrue() && !known.hasLastTransitionTime()) {
+    if (existing.isTrue() && !existing.hasLastTransitionTime()) {
       condition.setNull(PodCondition.LAST_TRANSITION_TIME_FIELD);
     } else {
-      condition.setLastTransitionTimeText(known.isTrue() ? known.lastTransitionTimeText() : now);
+      condition.setLastTransitionTimeText(existing.isTrue() ? existing.lastTransitionTimeText() : now);
     }
     var conditions = status.editConditions();
-    if (known.isPresent()) {
-      conditions.set(conditions.indexOf(known), condition);
+    if (existing.isPresent()) {
+      conditions.set(conditions.indexOf(existing), condition);
     } else {
       conditions.add(condition);
     }

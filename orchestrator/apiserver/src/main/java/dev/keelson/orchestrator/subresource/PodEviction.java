@@ -26,8 +26,8 @@ public final class PodEviction {
   private PodEviction() {}
 
   /** Whether the pod can be evicted regardless of budgets, because it is finished, pending or terminating. */
-  public static boolean isFree(Pod pod) {
-    return PodPhases.isEnded(pod) || pod.status().phase() == PodPhase.PENDING || pod.isDeleting();
+  public static boolean canIgnoreBudgets(Pod pod) {
+    return PodPhases.isTerminal(pod) || pod.status().phase() == PodPhase.PENDING || pod.isDeleting();
   }
 
   /**
@@ -45,7 +45,7 @@ public final class PodEviction {
   }
 
   /** Whether the pod is not ready and may be evicted for that reason (spec.unhealthyPodEvictionPolicy). */
-  public static boolean letsUnhealthyGo(Pod pod, PodDisruptionBudget budget) {
+  public static boolean canEvictUnhealthy(Pod pod, PodDisruptionBudget budget) {
     if (pod.status().isTrue("Ready")) {
       return false;
     }
@@ -61,26 +61,27 @@ public final class PodEviction {
    *
    * @throws Refusal 429 if no disruption is allowed, or if the budget's controller has not seen its last change
    */
-  public static PodDisruptionBudget charged(PodDisruptionBudget budget, String pod, Instant now) {
+  public static PodDisruptionBudget deductDisruption(PodDisruptionBudget budget, String pod, Instant now) {
     var status = budget.status();
     var name = budget.name();
     if (status.observedGeneration() < budget.metadata().generation()) {
-      throw refused("The disruption budget %s is still being processed by the server.".formatted(name), RETRY_SECONDS);
+      throw budgetViolation("The disruption budget %s is still being processed by the server.".formatted(name),
+          RETRY_SECONDS);
     }
     if (status.disruptionsAllowed() <= 0) {
-      throw refused("The disruption budget %s needs %d healthy pods and has %d currently".formatted(
+      throw budgetViolation("The disruption budget %s needs %d healthy pods and has %d currently".formatted(
           name, status.desiredHealthy(), status.currentHealthy()), NO_RETRY_AFTER);
     }
-    var charged = budget.copy();
-    var counts = charged.editStatus();
+    var updated = budget.copy();
+    var counts = updated.editStatus();
     counts.setDisruptionsAllowed(status.disruptionsAllowed() - 1);
     counts.editDisruptedPods().put(pod, now);
     DisruptionBudgets.putCondition(counts, now);
-    return charged;
+    return updated;
   }
 
   /** Sets the condition from which Jobs' failure policies and other clients learn why the pod is terminating. */
-  public static void mark(Pod pod, Instant now) {
+  public static void markDisruptionTarget(Pod pod, Instant now) {
     var conditions = pod.editStatus().editConditions();
     var condition = conditions.find("DisruptionTarget").orElseGet(PodCondition::empty);
     if (condition.isEmpty()) {
@@ -94,8 +95,8 @@ public final class PodEviction {
         .setReason("EvictionByEvictionAPI").setMessage("Eviction API: evicting");
   }
 
-  private static Refusal refused(String why, int retryAfterSeconds) {
+  private static Refusal budgetViolation(String cause, int retryAfterSeconds) {
     return new Refusal(Reason.TOO_MANY_REQUESTS, "Cannot evict pod as it would violate the pod's disruption budget.",
-        new Details("", "", "", "", List.of(new Cause("DisruptionBudget", why, "")), retryAfterSeconds));
+        new Details("", "", "", "", List.of(new Cause("DisruptionBudget", cause, "")), retryAfterSeconds));
   }
 }

@@ -56,7 +56,7 @@ public final class Scaling {
   /** Refuses invalid metadata too, as Kubernetes does, although it has no effect here. */
   public static void check(Scale scale, boolean namespaced, Release release) {
     var rules = KindRules.of(ScaleField::of, value -> Values.notNegative(value.spec().replicas()));
-    var errors = Rules.of(release).create(rules, namespaced, scale.tree());
+    var errors = Rules.of(release).validateCreate(rules, namespaced, scale.tree());
     if (!errors.isEmpty() && release.atLeast(Release.V1_33)) {
       throw Refusals.invalid("autoscaling", "Scale", scale.name(), errors);
     }
@@ -78,25 +78,25 @@ public final class Scaling {
    *
    * @throws dev.keelson.orchestrator.status.Refusal 422 if the number is negative
    */
-  public static ApiObject applied(ApiObject object, Scale scale) {
-    return applied(object, scale,
+  public static ApiObject applyScale(ApiObject object, Scale scale) {
+    return applyScale(object, scale,
         (scaled, replicas) -> ReplicaSet.of(scaled).editSpec().setReplicas((int) replicas));
   }
 
-  /** Like {@link #applied(ApiObject, Scale)}, but the callback writes the number to a custom field. */
-  public static ApiObject applied(
-      ApiObject object, Scale scale, ObjLongConsumer<ObjectNode> setting) {
+  /** Like {@link #applyScale(ApiObject, Scale)}, but the callback writes the number to a custom field. */
+  public static ApiObject applyScale(
+      ApiObject object, Scale scale, ObjLongConsumer<ObjectNode> setter) {
     long replicas = scale.spec().json().path(ScaleSpec.REPLICAS_FIELD).asLong();
     if (replicas < 0) {
       throw Refusals.invalid("autoscaling", "Scale", object.name(), List.of(FieldError.invalid(
           "spec.replicas", LongNode.valueOf(replicas), "must be greater than or equal to 0")));
     }
     var scaled = object.copy();
-    setting.accept(scaled.tree(), replicas);
+    setter.accept(scaled.tree(), replicas);
     var metadata = scaled.editMetadata();
-    var seen = scale.metadata().resourceVersion();
-    if (!seen.isEmpty()) {
-      metadata.setResourceVersion(seen);
+    var expectedVersion = scale.metadata().resourceVersion();
+    if (!expectedVersion.isEmpty()) {
+      metadata.setResourceVersion(expectedVersion);
     }
     if (!scale.uid().isEmpty()) {
       metadata.setUid(scale.uid());

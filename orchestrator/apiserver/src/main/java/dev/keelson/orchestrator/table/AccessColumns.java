@@ -20,38 +20,38 @@ import java.util.stream.Collectors;
 /** The columns of roles, bindings, certificates, leases, priority classes and flow control. */
 public final class AccessColumns {
   /** ClusterRoleBindings have the same fields. */
-  public static final Tables BINDING = Columns.named(RoleBinding::of)
+  public static final TableConverter BINDING = Columns.named(RoleBinding::of)
       .text("Role", binding -> binding.roleRef().kind() + "/" + binding.roleRef().name())
       .age()
       .text("Users", binding -> subjects(binding, "User")).wide()
       .text("Groups", binding -> subjects(binding, "Group")).wide()
       .text("ServiceAccounts", binding -> subjects(binding, "ServiceAccount")).wide().table();
 
-  public static final Tables CERTIFICATE_SIGNING_REQUEST = Columns.named(CertificateSigningRequest::of)
+  public static final TableConverter CERTIFICATE_SIGNING_REQUEST = Columns.named(CertificateSigningRequest::of)
       .age()
       .text("SignerName", Cells.NONE, request -> request.spec().signerName())
       .text("Requestor", request -> request.spec().username())
       .text("RequestedDuration", AccessColumns::requestedDuration)
       .text("Condition", AccessColumns::condition).table();
-  public static final Tables LEASE = Columns.named(Lease::of)
+  public static final TableConverter LEASE = Columns.named(Lease::of)
       .text("Holder", lease -> lease.spec().holderIdentity().orElse(""))
       .age().table();
-  public static final Tables PRIORITY_CLASS = Columns.named(PriorityClass::of)
+  public static final TableConverter PRIORITY_CLASS = Columns.named(PriorityClass::of)
       .number("Value", PriorityClass::value)
       .flag("Global-Default", PriorityClass::globalDefault)
       .age()
       .text("PreemptionPolicy", "PreemptLowerPriority", PriorityClass::preemptionPolicyText).table();
-  public static final Tables RUNTIME_CLASS = Columns.named(RuntimeClass::of)
+  public static final TableConverter RUNTIME_CLASS = Columns.named(RuntimeClass::of)
       .text("Handler", RuntimeClass::handler)
       .age().table();
-  public static final Tables FLOW_SCHEMA = Columns.named(FlowSchema::of)
+  public static final TableConverter FLOW_SCHEMA = Columns.named(FlowSchema::of)
       .text("PriorityLevel", schema -> schema.spec().priorityLevelConfiguration().name())
       .number("MatchingPrecedence", schema -> schema.spec().matchingPrecedence())
       .text("DistinguisherMethod", Cells.NONE, schema -> schema.spec().distinguisherMethod().type())
       .age()
       .text("MissingPL", "?",
           schema -> schema.status().condition("Dangling").map(AnyCondition::status).orElse("")).table();
-  public static final Tables PRIORITY_LEVEL_CONFIGURATION = Columns.named(PriorityLevelConfiguration::of)
+  public static final TableConverter PRIORITY_LEVEL_CONFIGURATION = Columns.named(PriorityLevelConfiguration::of)
       .text("Type", level -> level.spec().type())
       .text("NominalConcurrencyShares",
           level -> Cells.or(level.spec().limited().nominalConcurrencyShares(), Cells.NONE))

@@ -29,7 +29,7 @@ final class AutoscalerTargets {
     for (var i = 0; i < metrics.size(); i++) {
       all.add(metric(metrics.get(i), i < statuses.size() ? current(statuses.get(i)) : MetricValueStatus.ABSENT));
     }
-    return Cells.some(all, SHOWN_MAX, ", ");
+    return Cells.joinTruncated(all, SHOWN_MAX, ", ");
   }
 
   private static String metric(MetricSpec metric, MetricValueStatus current) {

@@ -57,7 +57,7 @@ final class Cells {
   }
 
   /** Joins the first {@code max} items, and appends the number of the others. */
-  static String some(List<String> all, int max, String separator) {
+  static String joinTruncated(List<String> all, int max, String separator) {
     if (all.isEmpty()) {
       return NONE;
     }

@@ -82,8 +82,8 @@ record Columns<T extends ApiObject>(Function<JsonNode, T> view, List<Column<T>> 
     return new Columns<>(view, all.subList(0, all.size() - 1)).add(all.getLast().wide());
   }
 
-  Tables table() {
-    return new Tables(this);
+  TableConverter table() {
+    return new TableConverter(this);
   }
 
   void addCells(ArrayNode cells, JsonNode object, Instant now) {

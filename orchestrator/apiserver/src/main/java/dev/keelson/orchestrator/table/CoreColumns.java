@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 public final class CoreColumns {
   private static final String ROLE = "node-role.kubernetes.io/";
 
-  public static final Tables NODE = Columns.named(Node::of)
+  public static final TableConverter NODE = Columns.named(Node::of)
       .text("Status", CoreColumns::nodeStatus)
       .text("Roles", CoreColumns::roles)
       .age()
@@ -34,33 +34,33 @@ public final class CoreColumns {
       .text("Kernel-Version", Cells.UNKNOWN, node -> node.status().nodeInfo().kernelVersion()).wide()
       .text("Container-Runtime", Cells.UNKNOWN,
           node -> node.status().nodeInfo().containerRuntimeVersion()).wide().table();
-  public static final Tables NAMESPACE = Columns.named(Namespace::of)
+  public static final TableConverter NAMESPACE = Columns.named(Namespace::of)
       .text("Status", namespace -> namespace.status().phaseText())
       .age().table();
-  public static final Tables SECRET = Columns.named(Secret::of)
+  public static final TableConverter SECRET = Columns.named(Secret::of)
       .text("Type", Secret::type)
       .number("Data", secret -> secret.data().size())
       .age().table();
-  public static final Tables CONFIG_MAP = Columns.named(ConfigMap::of)
+  public static final TableConverter CONFIG_MAP = Columns.named(ConfigMap::of)
       .number("Data", map -> map.data().size() + (long) map.binaryData().size())
       .age().table();
-  public static final Tables SERVICE_ACCOUNT = Columns.named(ServiceAccount::of)
+  public static final TableConverter SERVICE_ACCOUNT = Columns.named(ServiceAccount::of)
       .number("Secrets", account -> account.secrets().size())
       .age().table();
-  public static final Tables RESOURCE_QUOTA = Columns.named(ResourceQuota::of)
+  public static final TableConverter RESOURCE_QUOTA = Columns.named(ResourceQuota::of)
       .text("Request", quota -> quota(quota, false))
       .text("Limit", quota -> quota(quota, true))
       .age().table();
-  public static final Tables COMPONENT_STATUS = Columns.named(ComponentStatus::of)
+  public static final TableConverter COMPONENT_STATUS = Columns.named(ComponentStatus::of)
       .text("Status", component -> healthy(component) ? "Healthy" : "Unhealthy")
       .text("Message", component -> firstCondition(component).message())
       .text("Error", component -> firstCondition(component).error()).table();
-  public static final Tables POD_DISRUPTION_BUDGET = Columns.named(PodDisruptionBudget::of)
+  public static final TableConverter POD_DISRUPTION_BUDGET = Columns.named(PodDisruptionBudget::of)
       .text("Min Available", budget -> budget.spec().minAvailable().map(IntOrString::toString).orElse("N/A"))
       .text("Max Unavailable", budget -> budget.spec().maxUnavailable().map(IntOrString::toString).orElse("N/A"))
       .number("Allowed Disruptions", budget -> budget.status().disruptionsAllowed())
       .age().table();
-  public static final Tables HORIZONTAL_POD_AUTOSCALER = Columns.named(HorizontalPodAutoscaler::of)
+  public static final TableConverter HORIZONTAL_POD_AUTOSCALER = Columns.named(HorizontalPodAutoscaler::of)
       .text("Reference", scaler -> scaler.spec().scaleTargetRef().kind() + "/"
           + scaler.spec().scaleTargetRef().name())
       .text("Targets", AutoscalerTargets::of)
@@ -69,7 +69,7 @@ public final class CoreColumns {
       .number("Replicas", scaler -> scaler.status().currentReplicas())
       .age().table();
   /** The numbers of a custom resource may exceed the view's int32. */
-  public static final Tables SCALE = Columns.named(Scale::of)
+  public static final TableConverter SCALE = Columns.named(Scale::of)
       .number("Desired", scale -> scale.spec().json().path(ScaleSpec.REPLICAS_FIELD).asLong())
       .number("Available", scale -> scale.status().json().path(ScaleStatus.REPLICAS_FIELD).asLong())
       .age().table();

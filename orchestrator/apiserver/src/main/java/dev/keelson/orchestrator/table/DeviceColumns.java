@@ -8,11 +8,11 @@ import java.util.ArrayList;
 /** The columns of the kinds of dynamic resource allocation. */
 public final class DeviceColumns {
   /** The table of DeviceClasses and ResourceClaimTemplates. */
-  public static final Tables NAME_AND_AGE = Columns.named(ApiObject::of).age().table();
-  public static final Tables RESOURCE_CLAIM = Columns.named(ResourceClaim::of)
+  public static final TableConverter NAME_AND_AGE = Columns.named(ApiObject::of).age().table();
+  public static final TableConverter RESOURCE_CLAIM = Columns.named(ResourceClaim::of)
       .text("State", DeviceColumns::state)
       .age().table();
-  public static final Tables RESOURCE_SLICE = Columns.named(ResourceSlice::of)
+  public static final TableConverter RESOURCE_SLICE = Columns.named(ResourceSlice::of)
       .text("Node", slice -> slice.spec().nodeName().orElse(""))
       .text("Driver", slice -> slice.spec().driver())
       .text("Pool", slice -> slice.spec().pool().name())

@@ -11,11 +11,11 @@ import java.util.stream.Stream;
 
 /** The columns of events, whose fields have different names in the two API groups. */
 public final class EventColumns {
-  public static final Tables EVENT = Columns.of(EventColumns::asCore)
+  public static final TableConverter EVENT = Columns.of(EventColumns::asCore)
       .timed("Last Seen", (event, now) -> Cells.age(lastSeen(event), now))
       .text("Type", Event::type)
       .text("Reason", Event::reason)
-      .text("Object", event -> about(event.involvedObject()))
+      .text("Object", event -> kindAndName(event.involvedObject()))
       .text("Subobject", event -> event.involvedObject().fieldPath()).wide()
       .text("Source", EventColumns::source).wide()
       .text("Message", event -> event.message().strip())
@@ -38,7 +38,7 @@ public final class EventColumns {
     return Cells.or(event.firstTimestampText(), event.eventTimeText());
   }
 
-  private static String about(ObjectReference object) {
+  private static String kindAndName(ObjectReference object) {
     var kind = object.kind().toLowerCase(Locale.ROOT);
     return object.name().isEmpty() ? kind : kind + "/" + object.name();
   }

@@ -10,24 +10,24 @@ import dev.keelson.orchestrator.types.apiregistration.v1.APIService;
 /** The columns of webhooks, admission policies and APIServices. */
 public final class ExtensionColumns {
   /** The mutating kind uses this table too. */
-  public static final Tables WEBHOOKS = Columns.named(ValidatingWebhookConfiguration::of)
+  public static final TableConverter WEBHOOKS = Columns.named(ValidatingWebhookConfiguration::of)
       .number("Webhooks", configuration -> configuration.webhooks().size())
       .age().table();
 
-  public static final Tables VALIDATING_ADMISSION_POLICY = Columns.named(ValidatingAdmissionPolicy::of)
+  public static final TableConverter VALIDATING_ADMISSION_POLICY = Columns.named(ValidatingAdmissionPolicy::of)
       .number("Validations", policy -> policy.spec().validations().size())
       .text("ParamKind", policy -> parameter(policy.spec().paramKind()))
       .age().table();
-  public static final Tables MUTATING_ADMISSION_POLICY = Columns.named(MutatingAdmissionPolicy::of)
+  public static final TableConverter MUTATING_ADMISSION_POLICY = Columns.named(MutatingAdmissionPolicy::of)
       .number("Mutations", policy -> policy.spec().mutations().size())
       .text("ParamKind", policy -> parameter(policy.spec().paramKind()))
       .age().table();
   /** The mutating kind uses this table too. */
-  public static final Tables ADMISSION_POLICY_BINDING = Columns.named(ValidatingAdmissionPolicyBinding::of)
+  public static final TableConverter ADMISSION_POLICY_BINDING = Columns.named(ValidatingAdmissionPolicyBinding::of)
       .text("PolicyName", binding -> binding.spec().policyName())
       .text("ParamRef", ExtensionColumns::reference)
       .age().table();
-  public static final Tables API_SERVICE = Columns.named(APIService::of)
+  public static final TableConverter API_SERVICE = Columns.named(APIService::of)
       .text("Service", ExtensionColumns::service)
       .text("Available", ExtensionColumns::available)
       .age().table();

@@ -54,7 +54,7 @@ final class JsonPath {
         steps.add(new Step.Descendants());
         rest = rest.substring(rest.startsWith("..[") ? 2 : 1);
       }
-      var end = rest.startsWith("[") ? closing(rest) : nameEnd(rest);
+      var end = rest.startsWith("[") ? bracketEnd(rest) : nameEnd(rest);
       var step = rest.substring(0, end);
       steps.add(step.startsWith("[") ? bracket(step.substring(1, Math.max(end - 1, 1)).strip()) : name(step));
       rest = rest.substring(end);
@@ -75,18 +75,18 @@ final class JsonPath {
   }
 
   /** Returns the index after the bracket that closes the first one, ignoring brackets in quotes. */
-  private static int closing(String rest) {
+  private static int bracketEnd(String rest) {
     var quote = '\0';
     int depth = 1;
     for (var i = 1; i < rest.length(); i++) {
-      var letter = rest.charAt(i);
+      var c = rest.charAt(i);
       if (quote != '\0') {
-        quote = letter == quote ? '\0' : quote;
-      } else if (letter == '\'' || letter == '"') {
-        quote = letter;
-      } else if (letter == '[') {
+        quote = c == quote ? '\0' : quote;
+      } else if (c == '\'' || c == '"') {
+        quote = c;
+      } else if (c == '[') {
         depth++;
-      } else if (letter == ']' && --depth == 0) {
+      } else if (c == ']' && --depth == 0) {
         return i + 1;
       }
     }
@@ -138,13 +138,13 @@ final class JsonPath {
 
   private static void follow(Step step, JsonNode node, List<JsonNode> next) {
     switch (step) {
-      case Step.Name(var name) -> addIfThere(node.path(name), next);
-      case Step.Index(var index) -> addIfThere(node.path(index < 0 ? node.size() + index : index), next);
+      case Step.Name(var name) -> addIfPresent(node.path(name), next);
+      case Step.Index(var index) -> addIfPresent(node.path(index < 0 ? node.size() + index : index), next);
       case Step.All _ -> node.forEach(next::add);
       case Step.Slice(var from, var to) -> IntStream.range(bound(from, node), bound(to, node))
-          .forEach(index -> addIfThere(node.path(index), next));
+          .forEach(index -> addIfPresent(node.path(index), next));
       case Step.Descendants _ -> addDescendants(node, next);
-      case Step.Where where -> node.valueStream().filter(item -> holds(where, item)).forEach(next::add);
+      case Step.Where where -> node.valueStream().filter(item -> matchesFilter(where, item)).forEach(next::add);
     }
   }
 
@@ -159,7 +159,7 @@ final class JsonPath {
     }
   }
 
-  private static boolean holds(Step.Where where, JsonNode item) {
+  private static boolean matchesFilter(Step.Where where, JsonNode item) {
     var found = where.field().find(item);
     if (found.isEmpty()) {
       return false;
@@ -181,7 +181,7 @@ final class JsonPath {
         ? field.decimalValue().compareTo(new BigDecimal(value)) : field.asText().compareTo(value);
   }
 
-  private static void addIfThere(JsonNode node, List<JsonNode> next) {
+  private static void addIfPresent(JsonNode node, List<JsonNode> next) {
     if (!node.isMissingNode()) {
       next.add(node);
     }

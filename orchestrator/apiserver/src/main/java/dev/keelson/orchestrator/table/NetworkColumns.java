@@ -20,38 +20,38 @@ public final class NetworkColumns {
   /** The number of addresses, hosts or ports that a cell shows. */
   private static final int SHOWN_MAX = 3;
 
-  public static final Tables SERVICE = Columns.named(Service::of)
+  public static final TableConverter SERVICE = Columns.named(Service::of)
       .text("Type", service -> service.spec().typeText())
       .text("Cluster-IP", NetworkColumns::clusterIp)
       .text("External-IP", NetworkColumns::externalIp)
       .text("Port(s)", NetworkColumns::servicePorts)
       .age()
       .text("Selector", service -> Cells.labels(service.spec().selector())).wide().table();
-  public static final Tables ENDPOINTS = Columns.named(Endpoints::of)
+  public static final TableConverter ENDPOINTS = Columns.named(Endpoints::of)
       .text("Endpoints", NetworkColumns::endpoints)
       .age().table();
-  public static final Tables ENDPOINT_SLICE = Columns.named(EndpointSlice::of)
+  public static final TableConverter ENDPOINT_SLICE = Columns.named(EndpointSlice::of)
       .text("AddressType", EndpointSlice::addressTypeText)
       .text("Ports", NetworkColumns::slicePorts)
       .text("Endpoints", NetworkColumns::sliceEndpoints)
       .age().table();
-  public static final Tables INGRESS = Columns.named(Ingress::of)
+  public static final TableConverter INGRESS = Columns.named(Ingress::of)
       .text("Class", NetworkColumns::ingressClass)
       .text("Hosts", NetworkColumns::hosts)
       .text("Address", ingress -> addresses(LoadBalancerStatus.of(ingress.status().loadBalancer().json())))
       .text("Ports", ingress -> ingress.spec().tls().isEmpty() ? "80" : "80, 443")
       .age().table();
-  public static final Tables INGRESS_CLASS = Columns.named(IngressClass::of)
+  public static final TableConverter INGRESS_CLASS = Columns.named(IngressClass::of)
       .text("Controller", ingressClass -> ingressClass.spec().controller())
       .text("Parameters", ingressClass -> parameters(ingressClass.spec().parameters()))
       .age().table();
-  public static final Tables NETWORK_POLICY = Columns.named(NetworkPolicy::of)
+  public static final TableConverter NETWORK_POLICY = Columns.named(NetworkPolicy::of)
       .text("Pod-Selector", Cells.NONE, policy -> LabelSelector.of(policy.spec().podSelector()).toString())
       .age().table();
 
-  public static final Tables IP_ADDRESS = Columns.named(IPAddress::of)
+  public static final TableConverter IP_ADDRESS = Columns.named(IPAddress::of)
       .text("ParentRef", NetworkColumns::parent).table();
-  public static final Tables SERVICE_CIDR = Columns.named(ServiceCIDR::of)
+  public static final TableConverter SERVICE_CIDR = Columns.named(ServiceCIDR::of)
       .text("CIDRs", range -> String.join(",", range.spec().cidrs()))
       .age().table();
 
@@ -75,20 +75,20 @@ public final class NetworkColumns {
   }
 
   private static String externalIp(Service service) {
-    var own = service.spec().externalIPs();
+    var externalIps = service.spec().externalIPs();
     return switch (service.spec().type()) {
       case EXTERNAL_NAME -> service.spec().externalName();
-      case LOAD_BALANCER -> balanced(addresses(service.status().loadBalancer()), own);
-      default -> Cells.orNone(String.join(",", own));
+      case LOAD_BALANCER -> loadBalancerIps(addresses(service.status().loadBalancer()), externalIps);
+      default -> Cells.orNone(String.join(",", externalIps));
     };
   }
 
-  private static String balanced(String balancer, List<String> own) {
+  private static String loadBalancerIps(String balancer, List<String> externalIps) {
     var all = new ArrayList<String>();
     if (!balancer.isEmpty()) {
       all.add(balancer);
     }
-    all.addAll(own);
+    all.addAll(externalIps);
     return all.isEmpty() ? "<pending>" : String.join(",", all);
   }
 
@@ -114,25 +114,25 @@ public final class NetworkColumns {
         if (subset.ports().isEmpty()) {
           all.add(ip);
         }
-        subset.ports().forEach(port -> all.add(joined(ip, port.port())));
+        subset.ports().forEach(port -> all.add(hostPort(ip, port.port())));
       }
     }
-    return Cells.some(all, SHOWN_MAX, ",");
+    return Cells.joinTruncated(all, SHOWN_MAX, ",");
   }
 
-  private static String joined(String ip, long port) {
+  private static String hostPort(String ip, long port) {
     return ip.contains(":") ? "[" + ip + "]:" + port : ip + ":" + port;
   }
 
   private static String slicePorts(EndpointSlice slice) {
     var all = slice.ports().stream().map(port -> Cells.or(port.port(), "*")).toList();
-    return all.isEmpty() ? Cells.UNSET : Cells.some(all, SHOWN_MAX, ",");
+    return all.isEmpty() ? Cells.UNSET : Cells.joinTruncated(all, SHOWN_MAX, ",");
   }
 
   private static String sliceEndpoints(EndpointSlice slice) {
     var all = new ArrayList<String>();
     slice.endpoints().forEach(endpoint -> all.addAll(endpoint.addresses()));
-    return all.isEmpty() ? Cells.UNSET : Cells.some(all, SHOWN_MAX, ",");
+    return all.isEmpty() ? Cells.UNSET : Cells.joinTruncated(all, SHOWN_MAX, ",");
   }
 
   private static String ingressClass(Ingress ingress) {
@@ -142,7 +142,7 @@ public final class NetworkColumns {
 
   private static String hosts(Ingress ingress) {
     var hosts = ingress.spec().rules().stream().map(IngressRule::host).filter(host -> !host.isEmpty()).toList();
-    return hosts.isEmpty() ? "*" : Cells.some(hosts, SHOWN_MAX, ",");
+    return hosts.isEmpty() ? "*" : Cells.joinTruncated(hosts, SHOWN_MAX, ",");
   }
 
   private static String parameters(IngressClassParametersReference parameters) {

@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.types.core.v1.PodTemplate;
 
 /** The columns of pods. */
 public final class PodColumns {
-  public static final Tables POD = Columns.named(Pod::of)
+  public static final TableConverter POD = Columns.named(Pod::of)
       .text("Ready", pod -> PodState.of(pod).ready())
       .text("Status", pod -> PodState.of(pod).reason())
       .timed("Restarts", (pod, now) -> PodState.of(pod).restarts(now))
@@ -16,7 +16,7 @@ public final class PodColumns {
       .text("Node", Cells.NONE, pod -> pod.spec().nodeName()).wide()
       .text("Nominated Node", Cells.NONE, pod -> pod.status().nominatedNodeName()).wide()
       .text("Readiness Gates", PodColumns::gates).wide().table();
-  public static final Tables POD_TEMPLATE = Columns.named(PodTemplate::of)
+  public static final TableConverter POD_TEMPLATE = Columns.named(PodTemplate::of)
       .text("Containers", template -> Cells.joined(template.template().spec().containers(), Container::name))
       .text("Images", template -> Cells.joined(template.template().spec().containers(), Container::image))
       .text("Pod Labels", template -> Cells.labels(template.template().metadata().labels())).table();
@@ -33,7 +33,7 @@ public final class PodColumns {
     if (gates.isEmpty()) {
       return Cells.NONE;
     }
-    var right = gates.stream().filter(gate -> pod.status().isTrue(gate.conditionType())).count();
-    return right + "/" + gates.size();
+    var passed = gates.stream().filter(gate -> pod.status().isTrue(gate.conditionType())).count();
+    return passed + "/" + gates.size();
   }
 }

@@ -50,7 +50,7 @@ final class PodState {
       processContainers();
     }
     if (pod.isDeleting()) {
-      deleted();
+      setDeletionReason();
     }
   }
 
@@ -58,7 +58,7 @@ final class PodState {
   private boolean processInitContainers() {
     var position = 0;
     for (var status : pod.status().initContainerStatuses()) {
-      count(status);
+      addRestarts(status);
       var sidecar = sidecars.contains(status.name());
       if (sidecar) {
         sidecarRestarts += status.restartCount();
@@ -74,26 +74,26 @@ final class PodState {
         position++;
         continue;
       }
-      reason = "Init:" + why(status, position);
+      reason = "Init:" + initReason(status, position);
       return true;
     }
     return false;
   }
 
-  private String why(ContainerStatus status, int position) {
+  private String initReason(ContainerStatus status, int position) {
     var waiting = status.state().waiting().reason();
     if (status.state().terminated().isPresent()) {
-      return ended(status.state().terminated());
+      return terminationReason(status.state().terminated());
     }
     return !waiting.isEmpty() && !waiting.equals("PodInitializing")
         ? waiting
         : position + "/" + pod.spec().initContainers().size();
   }
 
-  private static String ended(ContainerStateTerminated terminated) {
-    var why = terminated.reason();
-    if (!why.isEmpty()) {
-      return why;
+  private static String terminationReason(ContainerStateTerminated terminated) {
+    var reported = terminated.reason();
+    if (!reported.isEmpty()) {
+      return reported;
     }
     var signal = terminated.signal();
     return signal != 0 ? "Signal:" + signal : "ExitCode:" + terminated.exitCode();
@@ -106,12 +106,12 @@ final class PodState {
     var statuses = pod.status().containerStatuses();
     for (var i = statuses.size() - 1; i >= 0; i--) {
       var status = statuses.get(i);
-      count(status);
+      addRestarts(status);
       var waiting = status.state().waiting().reason();
       if (!waiting.isEmpty()) {
         reason = waiting;
       } else if (status.state().terminated().isPresent()) {
-        reason = ended(status.state().terminated());
+        reason = terminationReason(status.state().terminated());
       } else if (status.ready() && status.state().running().isPresent()) {
         running = true;
         readyCount++;
@@ -122,15 +122,15 @@ final class PodState {
     }
   }
 
-  private void deleted() {
+  private void setDeletionReason() {
     if (pod.status().reason().equals("NodeLost")) {
       reason = "Unknown";
-    } else if (!PodPhases.isEnded(pod)) {
+    } else if (!PodPhases.isTerminal(pod)) {
       reason = "Terminating";
     }
   }
 
-  private void count(ContainerStatus status) {
+  private void addRestarts(ContainerStatus status) {
     restarts += status.restartCount();
     lastRestart = later(lastRestart, status);
   }

@@ -22,7 +22,7 @@ public final class StorageColumns {
   private static final List<String> MODE_ORDER =
       List.of("ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany", "ReadWriteOncePod");
 
-  public static final Tables PERSISTENT_VOLUME = Columns.named(PersistentVolume::of)
+  public static final TableConverter PERSISTENT_VOLUME = Columns.named(PersistentVolume::of)
       .text("Capacity", volume -> volume.spec().capacity().texts().getOrZero("storage"))
       .text("Access Modes", volume -> modes(volume.spec().accessModes().texts()))
       .text("Reclaim Policy", volume -> volume.spec().persistentVolumeReclaimPolicyText())
@@ -33,7 +33,7 @@ public final class StorageColumns {
       .text("Reason", volume -> volume.status().reason())
       .age()
       .text("VolumeMode", Cells.UNSET, volume -> volume.spec().volumeModeText()).wide().table();
-  public static final Tables PERSISTENT_VOLUME_CLAIM = Columns.named(PersistentVolumeClaim::of)
+  public static final TableConverter PERSISTENT_VOLUME_CLAIM = Columns.named(PersistentVolumeClaim::of)
       .text("Status", claim -> claim.isDeleting() ? "Terminating" : claim.status().phaseText())
       .text("Volume", claim -> claim.spec().volumeName())
       .text("Capacity", claim -> bound(claim) ? claim.status().capacity().texts().getOrZero("storage") : "")
@@ -42,21 +42,21 @@ public final class StorageColumns {
       .text("VolumeAttributesClass", Cells.UNSET, claim -> claim.spec().volumeAttributesClassName().orElse(""))
       .age()
       .text("VolumeMode", Cells.UNSET, claim -> claim.spec().volumeModeText()).wide().table();
-  public static final Tables STORAGE_CLASS = Columns.of(StorageClass::of)
+  public static final TableConverter STORAGE_CLASS = Columns.of(StorageClass::of)
       .name(StorageColumns::className)
       .text("Provisioner", StorageClass::provisioner)
       .text("ReclaimPolicy", "Delete", StorageClass::reclaimPolicyText)
       .text("VolumeBindingMode", "Immediate", StorageClass::volumeBindingModeText)
       .flag("AllowVolumeExpansion", storageClass -> storageClass.allowVolumeExpansion().orElse(false))
       .age().table();
-  public static final Tables VOLUME_ATTRIBUTES_CLASS = Columns.named(VolumeAttributesClass::of)
+  public static final TableConverter VOLUME_ATTRIBUTES_CLASS = Columns.named(VolumeAttributesClass::of)
       .text("DriverName", VolumeAttributesClass::driverName)
       .age().table();
 
-  public static final Tables CSI_NODE = Columns.named(CSINode::of)
+  public static final TableConverter CSI_NODE = Columns.named(CSINode::of)
       .number("Drivers", node -> node.spec().drivers().size())
       .age().table();
-  public static final Tables CSI_DRIVER = Columns.named(CSIDriver::of)
+  public static final TableConverter CSI_DRIVER = Columns.named(CSIDriver::of)
       .flag("AttachRequired", driver -> driver.spec().attachRequired().orElse(true))
       .flag("PodInfoOnMount", driver -> driver.spec().podInfoOnMount().orElse(false))
       .flag("StorageCapacity", driver -> driver.spec().storageCapacity().orElse(false))
@@ -66,10 +66,10 @@ public final class StorageColumns {
       .flag("RequiresRepublish", driver -> driver.spec().requiresRepublish().orElse(false))
       .text("Modes", driver -> Cells.orNone(String.join(",", driver.spec().volumeLifecycleModes())))
       .age().table();
-  public static final Tables CSI_STORAGE_CAPACITY = Columns.named(CSIStorageCapacity::of)
+  public static final TableConverter CSI_STORAGE_CAPACITY = Columns.named(CSIStorageCapacity::of)
       .text("StorageClassName", CSIStorageCapacity::storageClassName)
       .text("Capacity", Cells.UNSET, CSIStorageCapacity::capacityText).table();
-  public static final Tables VOLUME_ATTACHMENT = Columns.named(VolumeAttachment::of)
+  public static final TableConverter VOLUME_ATTACHMENT = Columns.named(VolumeAttachment::of)
       .text("Attacher", attachment -> attachment.spec().attacher())
       .text("PV", attachment -> attachment.spec().source().persistentVolumeName().orElse(""))
       .text("Node", attachment -> attachment.spec().nodeName())

@@ -18,7 +18,7 @@ import java.util.Locale;
 
 /** The columns of objects that create pods. */
 public final class WorkloadColumns {
-  public static final Tables DEPLOYMENT = Columns.named(Deployment::of)
+  public static final TableConverter DEPLOYMENT = Columns.named(Deployment::of)
       .text("Ready", deployment -> deployment.status().readyReplicas() + "/" + deployment.spec().replicas().orElse(0))
       .number("Up-to-date", deployment -> deployment.status().updatedReplicas())
       .number("Available", deployment -> deployment.status().availableReplicas())
@@ -26,25 +26,25 @@ public final class WorkloadColumns {
       .containers(deployment -> deployment.spec().template())
       .text("Selector", Cells.NONE,
           deployment -> LabelSelector.of(deployment.spec().selector()).toString()).wide().table();
-  public static final Tables REPLICA_SET = Columns.named(ReplicaSet::of)
+  public static final TableConverter REPLICA_SET = Columns.named(ReplicaSet::of)
       .number("Desired", set -> set.spec().replicas().orElse(0))
       .number("Current", set -> set.status().replicas())
       .number("Ready", set -> set.status().readyReplicas())
       .age()
       .containers(set -> set.spec().template())
       .text("Selector", Cells.NONE, set -> LabelSelector.of(set.spec().selector()).toString()).wide().table();
-  public static final Tables REPLICATION_CONTROLLER = Columns.named(ReplicationController::of)
+  public static final TableConverter REPLICATION_CONTROLLER = Columns.named(ReplicationController::of)
       .number("Desired", controller -> controller.spec().replicas().orElse(0))
       .number("Current", controller -> controller.status().replicas())
       .number("Ready", controller -> controller.status().readyReplicas())
       .age()
       .containers(controller -> controller.spec().template())
       .text("Selector", controller -> Cells.labels(controller.spec().selector())).wide().table();
-  public static final Tables STATEFUL_SET = Columns.named(StatefulSet::of)
+  public static final TableConverter STATEFUL_SET = Columns.named(StatefulSet::of)
       .text("Ready", set -> set.status().readyReplicas() + "/" + set.spec().replicas().orElse(0))
       .age()
       .containers(set -> set.spec().template()).table();
-  public static final Tables DAEMON_SET = Columns.named(DaemonSet::of)
+  public static final TableConverter DAEMON_SET = Columns.named(DaemonSet::of)
       .number("Desired", set -> set.status().desiredNumberScheduled())
       .number("Current", set -> set.status().currentNumberScheduled())
       .number("Ready", set -> set.status().numberReady())
@@ -54,14 +54,14 @@ public final class WorkloadColumns {
       .age()
       .containers(set -> set.spec().template())
       .text("Selector", Cells.NONE, set -> LabelSelector.of(set.spec().selector()).toString()).wide().table();
-  public static final Tables JOB = Columns.named(Job::of)
+  public static final TableConverter JOB = Columns.named(Job::of)
       .text("Status", WorkloadColumns::jobStatus)
       .text("Completions", WorkloadColumns::completions)
       .timed("Duration", WorkloadColumns::jobDuration)
       .age()
       .containers(job -> job.spec().template())
       .text("Selector", Cells.NONE, job -> LabelSelector.of(job.spec().selector()).toString()).wide().table();
-  public static final Tables CRON_JOB = Columns.named(CronJob::of)
+  public static final TableConverter CRON_JOB = Columns.named(CronJob::of)
       .text("Schedule", cronJob -> cronJob.spec().schedule())
       .text("Timezone", Cells.NONE, cronJob -> cronJob.spec().timeZone().orElse(""))
       .text("Suspend", cronJob -> cronJob.spec().suspend().orElse(false) ? "True" : "False")
@@ -72,7 +72,7 @@ public final class WorkloadColumns {
       .containers(cronJob -> cronJob.spec().jobTemplate().spec().template())
       .text("Selector", Cells.NONE,
           cronJob -> LabelSelector.of(cronJob.spec().jobTemplate().spec().selector()).toString()).wide().table();
-  public static final Tables CONTROLLER_REVISION = Columns.named(ControllerRevision::of)
+  public static final TableConverter CONTROLLER_REVISION = Columns.named(ControllerRevision::of)
       .text("Controller", WorkloadColumns::owner)
       .number("Revision", ControllerRevision::revision)
       .age().table();

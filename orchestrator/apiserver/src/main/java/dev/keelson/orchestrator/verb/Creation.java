@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.admission.Operation;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.release.Release;
-import dev.keelson.orchestrator.resource.Custom;
+import dev.keelson.orchestrator.resource.CrdVersion;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.resource.Trait;
 import dev.keelson.orchestrator.status.Details;
@@ -21,15 +21,16 @@ import java.util.Optional;
 /** Executes a create: admission, validation, allocation and the write to the store. Thread-safe. */
 public final class Creation {
   /** The attempts with generateName, as in kube-apiserver 1.32. More collisions mean that the names are used up. */
-  private static final int NAMES_TRIED_MAX = 8;
+  private static final int NAME_ATTEMPTS_MAX = 8;
 
-  private final Kinds kinds;
+  private final KindStrategies kinds;
   private final Ownership ownership;
   private final Admission admission;
-  private final Claims claims;
+  private final ServiceAllocations claims;
   private final SystemFields systemFields;
 
-  public Creation(Kinds kinds, Ownership ownership, Admission admission, Claims claims, SystemFields systemFields) {
+  public Creation(KindStrategies kinds, Ownership ownership, Admission admission, ServiceAllocations claims,
+      SystemFields systemFields) {
     this.kinds = kinds;
     this.ownership = ownership;
     this.admission = admission;
@@ -38,14 +39,14 @@ public final class Creation {
   }
 
   /** Stores a new object, which must be in the storage version and have its defaults, and returns it as stored. */
-  public ObjectNode create(Write write, ObjectRegistry objects, ObjectNode desired, boolean accounted) {
-    for (int tried = 1; ; tried++) {
-      var object = prepare(write, desired.deepCopy(), accounted);
+  public ObjectNode create(Write write, ObjectRegistry objects, ObjectNode desired, boolean hasManagedFields) {
+    for (int attempt = 1; ; attempt++) {
+      var object = prepare(write, desired.deepCopy(), hasManagedFields);
       try {
         return store(write, objects, object);
       } catch (Refusal refusal) {
         boolean generated = Metadata.name(desired).isEmpty();
-        if (!generated || refusal.reason() != Reason.ALREADY_EXISTS || tried == NAMES_TRIED_MAX) {
+        if (!generated || refusal.reason() != Reason.ALREADY_EXISTS || attempt == NAME_ATTEMPTS_MAX) {
           throw refusal;
         }
       }
@@ -60,46 +61,46 @@ public final class Creation {
   private ObjectNode store(Write write, ObjectRegistry objects, ObjectNode object) {
     var claim = claims.create(write.resource(), object, write.dryRun());
     if (write.dryRun()) {
-      return dry(write, objects, object);
+      return createDryRun(write, objects, object);
     }
     try {
       var stored = objects.create(object, write.author());
-      claim.keep();
+      claim.commit();
       return stored;
     } catch (Refusal refusal) {
       if (refusal.reason() == Reason.ALREADY_EXISTS) {
-        claim.giveBack();
+        claim.rollBack();
       }
       throw refusal;
     }
   }
 
-  private ObjectNode prepare(Write write, ObjectNode object, boolean accounted) {
+  private ObjectNode prepare(Write write, ObjectNode object, boolean hasManagedFields) {
     var resource = write.resource();
-    if (resource.custom().filter(Custom::isEnding).isPresent()) {
-      throw terminating(resource, Metadata.name(object));
+    if (resource.custom().filter(CrdVersion::isTerminating).isPresent()) {
+      throw crdTerminating(resource, Metadata.name(object));
     }
-    systemFields.begin(write, object);
+    systemFields.initialize(write, object);
     if (kinds.release().atLeast(Release.V1_33)) {
       OwnerReferences.deduplicate(object, false, write.warnings());
     }
-    boolean reported = !resource.has("status") || resource.has(Trait.REPORTED);
-    if (!accounted) {
-      write.account(kinds, ownership, Optional.empty(), object);
+    boolean keepsStatus = !resource.has("status") || resource.has(Trait.REPORTED);
+    if (!hasManagedFields) {
+      write.updateManagedFields(kinds, ownership, Optional.empty(), object);
     }
-    if (!reported) {
+    if (!keepsStatus) {
       object.remove("status");
     }
     var review = write.review(Operation.CREATE, Optional.of(object), Optional.empty());
     admission.mutate(review);
-    if (!reported) {
+    if (!keepsStatus) {
       object.remove("status"); // webhooks may not set it either
     }
     kinds.prepareCreate(resource, object, write.user());
     if (resource.has(Trait.GENERATION)) {
       ApiObject.of(object).editMetadata().setGeneration(1);
     }
-    var validating = kinds.validating(write.subject().requested(), resource);
+    var validating = kinds.validationResource(write.subject().requested(), resource);
     var errors = kinds.checkCreate(validating, object);
     var warnings = new ArrayList<String>();
     if (errors.isEmpty()) {
@@ -107,21 +108,21 @@ public final class Creation {
     }
     if (!errors.isEmpty() || !warnings.isEmpty() || write.dryRun()) {
       claims.preview(resource, object, Optional.empty(), write.dryRun())
-          .ifPresent(allocated -> write.refuse(kinds.checkCreate(validating, allocated), object));
+          .ifPresent(allocated -> write.throwIfInvalid(kinds.checkCreate(validating, allocated), object));
     }
-    write.refuse(errors, object);
+    write.throwIfInvalid(errors, object);
     warnings.forEach(write.warnings());
     admission.check(review);
     return object;
   }
 
-  private Refusal terminating(Resource resource, String name) {
+  private Refusal crdTerminating(Resource resource, String name) {
     var why = "create not allowed while custom resource definition is terminating";
     return kinds.release().atLeast(Release.V1_34) ? Refusals.forbidden(resource.group(), resource.plural(), name, why)
         : new Refusal(Reason.METHOD_NOT_ALLOWED, why, Details.of("", resource.group(), resource.plural()));
   }
 
-  private static ObjectNode dry(Write write, ObjectRegistry objects, ObjectNode object) {
+  private static ObjectNode createDryRun(Write write, ObjectRegistry objects, ObjectNode object) {
     if (objects.find(write.subject().namespace(), Metadata.name(object)).isPresent()) {
       throw Refusals.alreadyExists(write.resource().group(), write.resource().plural(), Metadata.name(object));
     }

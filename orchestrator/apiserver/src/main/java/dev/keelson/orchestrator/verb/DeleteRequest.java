@@ -49,7 +49,7 @@ public record DeleteRequest(
         : new DeleteRequest(dryRun, graceSeconds, propagation, uid, Optional.of(seen), given);
   }
 
-  public boolean forbidsOrphans() {
+  public boolean orphanDependentsIsFalse() {
     return !DeleteOptions.of(given).orphanDependents().orElse(true);
   }
 

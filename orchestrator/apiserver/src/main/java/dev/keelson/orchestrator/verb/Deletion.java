@@ -28,16 +28,16 @@ import java.util.function.Consumer;
 public final class Deletion {
   private static final String ORPHAN = "orphan";
   private static final String FOREGROUND = "foregroundDeletion";
-  private static final int TRIES_MAX = 20;
+  private static final int ATTEMPTS_MAX = 20;
 
   private final Admission admission;
-  private final Claims claims;
+  private final ServiceAllocations claims;
   private final InstantSource clock;
 
   /** The result of a delete; {@code gone} is true if the object was removed, and false if it was only marked. */
   public record Outcome(ObjectNode object, boolean gone) {}
 
-  public Deletion(Admission admission, Claims claims, InstantSource clock) {
+  public Deletion(Admission admission, ServiceAllocations claims, InstantSource clock) {
     this.admission = admission;
     this.claims = claims;
     this.clock = clock;
@@ -49,18 +49,18 @@ public final class Deletion {
 
   /** Also applies {@code change} to the object, in the write that marks it for deletion. */
   public Outcome delete(Write write, ObjectRegistry objects, DeleteRequest options, Consumer<ObjectNode> change) {
-    for (int tried = 1; tried <= TRIES_MAX; tried++) {
+    for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
       var old = objects.find(write.subject().namespace(), write.subject().name()).orElseThrow(write::notFound);
       check(write, options, old);
       admit(write, old);
-      var object = marked(write.resource(), old, options);
+      var object = markedCopy(write.resource(), old, options);
       change.accept(object);
-      var outcome = once(write, objects, object, old);
+      var outcome = tryDelete(write, objects, object, old);
       if (outcome.isPresent()) {
         return outcome.get();
       }
     }
-    throw write.modified();
+    throw write.modifiedConflict();
   }
 
   private void admit(Write write, ObjectNode old) {
@@ -70,12 +70,12 @@ public final class Deletion {
   }
 
   /** Makes one attempt. Returns empty if another write came first. */
-  private Optional<Outcome> once(Write write, ObjectRegistry objects, ObjectNode object, ObjectNode old) {
-    if (isOver(object)) {
-      var last = write.dryRun() ? Optional.of(old) : removed(write, objects, old);
+  private Optional<Outcome> tryDelete(Write write, ObjectRegistry objects, ObjectNode object, ObjectNode old) {
+    if (isRemovable(object)) {
+      var last = write.dryRun() ? Optional.of(old) : removeAndRelease(write, objects, old);
       // Only pods are marked before they are removed.
       return last.map(removed -> {
-        Metadata.keep(object, removed, "resourceVersion");
+        Metadata.copyField(object, removed, "resourceVersion");
         return new Outcome(write.resource().has(Trait.GRACEFUL) ? object : removed, true);
       });
     }
@@ -88,7 +88,7 @@ public final class Deletion {
       if (!refused.isStoreFull() || !write.resource().has(Trait.GRACEFUL) || !Metadata.finalizers(object).isEmpty()) {
         throw refused;
       }
-      return once(write, objects, withoutGrace(Pod.of(object), refused), old);
+      return tryDelete(write, objects, withoutGrace(Pod.of(object), refused), old);
     }
   }
 
@@ -106,28 +106,28 @@ public final class Deletion {
     return pod.tree();
   }
 
-  private Optional<ObjectNode> removed(Write write, ObjectRegistry objects, ObjectNode old) {
+  private Optional<ObjectNode> removeAndRelease(Write write, ObjectRegistry objects, ObjectNode old) {
     var last = objects.remove(old, write.author());
     last.ifPresent(object -> claims.release(write.resource(), object));
     return last;
   }
 
-  private ObjectNode marked(Resource resource, ObjectNode old, DeleteRequest options) {
+  private ObjectNode markedCopy(Resource resource, ObjectNode old, DeleteRequest options) {
     var object = old.deepCopy();
-    if (Definitions.isOne(resource)) {
-      Definitions.terminate(CustomResourceDefinition.of(object), now());
+    if (CrdDeletion.isCrd(resource)) {
+      CrdDeletion.terminate(CustomResourceDefinition.of(object), now());
       return object;
     }
-    propagate(resource, object, options);
+    setGcFinalizers(resource, object, options);
     var metadata = ApiObject.of(object).editMetadata();
     if (Metadata.isDeleting(old)) {
-      Grace.shorten(metadata, options.graceSeconds());
+      GracePeriod.shorten(metadata, options.graceSeconds());
       return object;
     }
-    long grace = Grace.seconds(resource, old, options.graceSeconds());
+    long grace = GracePeriod.seconds(resource, old, options.graceSeconds());
     metadata.setDeletionTimestampText(now().plusSeconds(grace).toString());
-    if (Namespaces.isOne(resource)) {
-      Namespaces.terminate(object);
+    if (NamespaceTermination.isNamespace(resource)) {
+      NamespaceTermination.terminate(object);
       return object;
     }
     metadata.setDeletionGracePeriodSeconds(grace);
@@ -137,7 +137,7 @@ public final class Deletion {
     return object;
   }
 
-  private static void propagate(Resource resource, ObjectNode object, DeleteRequest options) {
+  private static void setGcFinalizers(Resource resource, ObjectNode object, DeleteRequest options) {
     var finalizers = Metadata.finalizers(object);
     if (resource.has(Trait.HOUR)) { // the garbage collector ignores events, and would never remove its finalizers
       if (finalizers.removeAll(List.of(ORPHAN, FOREGROUND))) {
@@ -147,7 +147,7 @@ public final class Deletion {
     }
     var policy = options.propagation()
         .orElse(resource.has(Trait.ORPHAN) ? Propagation.ORPHAN : Propagation.BACKGROUND);
-    if (Namespaces.isOne(resource) && options.forbidsOrphans()) {
+    if (NamespaceTermination.isNamespace(resource) && options.orphanDependentsIsFalse()) {
       policy = Propagation.FOREGROUND;
     }
     if (options.propagation().isEmpty() && (finalizers.contains(ORPHAN) || finalizers.contains(FOREGROUND))) {
@@ -166,15 +166,15 @@ public final class Deletion {
   }
 
   /** Whether the object is marked for deletion, and neither a finalizer nor a grace period remains. */
-  static boolean isOver(ObjectNode object) {
+  static boolean isRemovable(ObjectNode object) {
     var metadata = ApiObject.of(object).metadata();
     return metadata.hasDeletionTimestamp() && metadata.finalizers().isEmpty()
-        && metadata.deletionGracePeriodSeconds().orElse(0) == 0 && !Namespaces.isHeld(object);
+        && metadata.deletionGracePeriodSeconds().orElse(0) == 0 && !NamespaceTermination.hasSpecFinalizers(object);
   }
 
   private static void check(Write write, DeleteRequest options, ObjectNode old) {
     var resource = write.resource();
-    if (Definitions.isOne(resource) || Namespaces.isOne(resource)) {
+    if (CrdDeletion.isCrd(resource) || NamespaceTermination.isNamespace(resource)) {
       checkPrecondition(resource, old, "UID", options.uid(), Metadata.uid(old));
       checkPrecondition(resource, old, "ResourceVersion", options.resourceVersion(), Metadata.resourceVersion(old));
     }
@@ -193,11 +193,11 @@ public final class Deletion {
 
   /** Kubernetes deletes CustomResourceDefinitions and namespaces with code of their own, which has another message. */
   private static void checkPrecondition(
-      Resource resource, ObjectNode old, String field, Optional<String> wanted, String is) {
-    if (wanted.isPresent() && !wanted.get().equals(is)) {
+      Resource resource, ObjectNode old, String field, Optional<String> wanted, String actual) {
+    if (wanted.isPresent() && !wanted.get().equals(actual)) {
       throw Refusals.conflict(resource.group(), resource.plural(), Metadata.name(old),
           "Precondition failed: %1$s in precondition: %2$s, %1$s in object meta: %3$s"
-              .formatted(field, wanted.get(), is));
+              .formatted(field, wanted.get(), actual));
     }
   }
 

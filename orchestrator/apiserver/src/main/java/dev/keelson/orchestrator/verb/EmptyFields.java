@@ -13,12 +13,12 @@ final class EmptyFields {
 
   /** Returns the JSON pointer of such a map, if the update has one. */
   static Optional<String> find(Resource resource, Desired desired, ObjectNode old) {
-    return compared(resource, old).filter(pointer ->
+    return significantPointer(resource, old).filter(pointer ->
         desired.object().at(pointer).isMissingNode() && desired.undecoded().get().at(pointer).isObject());
   }
 
   /** Not listed: a ConfigMap's data defaults to an empty map, and a VolumeAttributesClass always has parameters. */
-  private static Optional<String> compared(Resource resource, ObjectNode old) {
+  private static Optional<String> significantPointer(Resource resource, ObjectNode old) {
     return switch (resource.qualified()) {
       case "configmaps" -> ConfigMap.of(old).immutable().orElse(false) ? Optional.of("/binaryData") : Optional.empty();
       case "secrets" -> Secret.of(old).immutable().orElse(false) ? Optional.of("/data") : Optional.empty();
@@ -29,7 +29,7 @@ final class EmptyFields {
   }
 
   /** Returns a copy with the map, for validation. */
-  static ObjectNode exposed(ObjectNode object, String pointer) {
+  static ObjectNode withEmptyMap(ObjectNode object, String pointer) {
     var copy = object.deepCopy();
     copy.withObject(pointer);
     return copy;

@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 /** Sets the name, uid and creation time of a new object (apiserver's FillObjectMetaSystemFields). */
 public final class SystemFields {
   /** The alphabet of apimachinery's rand.String: no vowels or look-alikes, so that suffixes form no words. */
-  private static final String LETTERS = "bcdfghjklmnpqrstvwxz2456789";
+  private static final String ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
 
   private static final int SUFFIX_LENGTH = 5;
   private static final int NAME_LENGTH_MAX = 63;
@@ -26,7 +26,7 @@ public final class SystemFields {
     this.random = random;
   }
 
-  void begin(Write write, ObjectNode object) {
+  void initialize(Write write, ObjectNode object) {
     if (!Metadata.resourceVersion(object).isEmpty()) {
       throw Refusals.badRequest("resourceVersion should not be set on objects to be created");
     }
@@ -40,12 +40,12 @@ public final class SystemFields {
     }
     if (metadata.name().isEmpty() && !metadata.generateName().isEmpty()) {
       boolean literal = write.resource().has(Trait.LITERAL);
-      metadata.setName(literal ? metadata.generateName() : name(metadata.generateName()));
+      metadata.setName(literal ? metadata.generateName() : generatedName(metadata.generateName()));
     }
-    identify(object);
+    setUidAndCreationTime(object);
   }
 
-  public void identify(ObjectNode object) {
+  public void setUidAndCreationTime(ObjectNode object) {
     ApiObject.of(object).editMetadata().setUid(Uuids.random(random)).setCreationTimestamp(clock.instant());
   }
 
@@ -54,10 +54,10 @@ public final class SystemFields {
   }
 
   /** Appends five random characters, truncating the base so that the name is a valid label value. */
-  private String name(String base) {
+  private String generatedName(String base) {
     var name = new StringBuilder(base.substring(0, Math.min(base.length(), NAME_LENGTH_MAX - SUFFIX_LENGTH)));
     for (int i = 0; i < SUFFIX_LENGTH; i++) {
-      name.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
+      name.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
     }
     return name.toString();
   }

@@ -26,21 +26,22 @@ public final class Update {
   private static final Set<String> WITHOUT_STRATEGY = Set.of("status", "finalize", "binding");
 
   /** The resources whose specs Kubernetes compares, for the generation, before it drops disabled fields. */
-  private static final Set<String> COMPARED_FIRST =
+  private static final Set<String> COMPARED_BEFORE_STRATEGY =
       Set.of("resourceslices.resource.k8s.io", "customresourcedefinitions.apiextensions.k8s.io");
   /** After that many conflicts, a patch fails (apiserver retries a patch five times). */
-  private static final int TRIES_MAX = 6;
+  private static final int ATTEMPTS_MAX = 6;
 
-  private final Kinds kinds;
+  private final KindStrategies kinds;
   private final Ownership ownership;
   private final Admission admission;
-  private final Claims claims;
+  private final ServiceAllocations claims;
   private final Creation creation;
 
   /** The result of an update; {@code created} is true if the object did not exist before. */
   public record Outcome(ObjectNode object, boolean created) {}
 
-  public Update(Kinds kinds, Ownership ownership, Admission admission, Claims claims, Creation creation) {
+  public Update(KindStrategies kinds, Ownership ownership, Admission admission, ServiceAllocations claims,
+      Creation creation) {
     this.kinds = kinds;
     this.ownership = ownership;
     this.admission = admission;
@@ -50,11 +51,11 @@ public final class Update {
 
   /** Applies the change. If the object does not exist, {@code upsert} decides whether it is created. */
   public Outcome update(Write write, ObjectRegistry objects, Change change, Upsert upsert) {
-    var quick = fromCache(write, objects, change);
-    if (quick.isPresent()) {
-      return new Outcome(quick.get(), false);
+    var cachedResult = tryCachedUpdate(write, objects, change);
+    if (cachedResult.isPresent()) {
+      return new Outcome(cachedResult.get(), false);
     }
-    for (int tried = 1; tried <= TRIES_MAX; tried++) {
+    for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
       var old = objects.find(write.subject().namespace(), write.subject().name());
       if (old.isEmpty()) {
         var created = create(write, objects, change, upsert);
@@ -63,12 +64,12 @@ public final class Update {
         }
         continue;
       }
-      var done = once(write, objects, change, old.get());
-      if (done.isPresent()) {
-        return new Outcome(renewed(write, objects, done.get(), old.get()), false);
+      var result = tryUpdate(write, objects, change, old.get());
+      if (result.isPresent()) {
+        return new Outcome(rewriteIfStale(write, objects, result.get(), old.get()), false);
       }
     }
-    throw write.modified();
+    throw write.modifiedConflict();
   }
 
   /**
@@ -78,14 +79,14 @@ public final class Update {
    *
    * @return empty if there is no cached version, or if it is outdated
    */
-  private Optional<ObjectNode> fromCache(Write write, ObjectRegistry objects, Change change) {
-    var cached = write.dryRun() || reserves(write)
+  private Optional<ObjectNode> tryCachedUpdate(Write write, ObjectRegistry objects, Change change) {
+    var cached = write.dryRun() || reservesResources(write)
         ? Optional.<ObjectNode>empty()
         : objects.cached(write.subject().namespace(), write.subject().name());
     if (cached.isEmpty()) {
       return cached;
     }
-    boolean shared = Split.sharesSpec(write.resource(), write.subject().subresource());
+    boolean shared = WriteScope.sharesSpec(write.resource(), write.subject().subresource());
     var old = shared ? cached.get() : cached.get().deepCopy();
     ObjectNode object;
     try {
@@ -96,14 +97,14 @@ public final class Update {
       }
       return Optional.empty();
     }
-    if (!Unchanged.is(write.resource().shape(), object, old)) {
+    if (!NoOpUpdates.isNoOp(write.resource().shape(), object, old)) {
       return store(write, objects, object, old);
     }
-    return isCurrent(write, objects, old) ? Optional.of(renewed(write, objects, old, old)) : Optional.empty();
+    return isCurrent(write, objects, old) ? Optional.of(rewriteIfStale(write, objects, old, old)) : Optional.empty();
   }
 
   /** Whether the write reserves quota or ports. An attempt on an outdated version could then get its retry refused. */
-  private static boolean reserves(Write write) {
+  private static boolean reservesResources(Write write) {
     var resource = write.resource().qualified();
     var subresource = write.subject().subresource();
     return resource.equals("services") || subresource.equals("resize")
@@ -116,9 +117,9 @@ public final class Update {
   }
 
   /** Rewrites a stale object even in a no-op update, which is how objects are migrated to a new storage version. */
-  private static ObjectNode renewed(Write write, ObjectRegistry objects, ObjectNode done, ObjectNode old) {
-    boolean written = !Metadata.resourceVersion(done).equals(Metadata.resourceVersion(old));
-    return written || write.dryRun() || !objects.isStale(old) ? done : objects.replace(old, old).orElse(done);
+  private static ObjectNode rewriteIfStale(Write write, ObjectRegistry objects, ObjectNode result, ObjectNode old) {
+    boolean written = !Metadata.resourceVersion(result).equals(Metadata.resourceVersion(old));
+    return written || write.dryRun() || !objects.isStale(old) ? result : objects.replace(old, old).orElse(result);
   }
 
   /** Returns empty if the object was created meanwhile, and has to be updated now. */
@@ -133,7 +134,7 @@ public final class Update {
     try {
       var created = creation.create(write, objects, object, desired.accounted());
       if (write.dryRun()) {
-        Metadata.keep(created, desired.object(), "resourceVersion");
+        Metadata.copyField(created, desired.object(), "resourceVersion");
       }
       return Optional.of(new Outcome(created, true));
     } catch (Refusal refusal) {
@@ -145,9 +146,9 @@ public final class Update {
   }
 
   /** Makes one attempt. Returns empty if another write came first. */
-  private Optional<ObjectNode> once(Write write, ObjectRegistry objects, Change change, ObjectNode old) {
+  private Optional<ObjectNode> tryUpdate(Write write, ObjectRegistry objects, Change change, ObjectNode old) {
     var object = prepare(write, change, old);
-    if (Unchanged.is(write.resource().shape(), object, old)) {
+    if (NoOpUpdates.isNoOp(write.resource().shape(), object, old)) {
       return Optional.of(write.dryRun() ? objects.preview(old) : old);
     }
     return store(write, objects, object, old);
@@ -158,7 +159,7 @@ public final class Update {
       claims.update(write.resource(), object, old, true);
       return Optional.of(objects.preview(object));
     }
-    if (Deletion.isOver(object)) {
+    if (Deletion.isRemovable(object)) {
       var removed = objects.remove(old, write.author());
       removed.ifPresent(last -> claims.release(write.resource(), last));
       return removed.map(_ -> object);
@@ -169,39 +170,40 @@ public final class Update {
   private Optional<ObjectNode> replace(Write write, ObjectRegistry objects, ObjectNode object, ObjectNode old) {
     var claim = claims.update(write.resource(), object, old, false);
     // Allocation fills in what the client has omitted of a Service.
-    var stored = reserves(write) && Unchanged.is(write.resource().shape(), object, old) ? Optional.of(old)
-        : objects.replace(object, old, write.author());
+    var stored = reservesResources(write) && NoOpUpdates.isNoOp(write.resource().shape(), object, old)
+        ? Optional.of(old) : objects.replace(object, old, write.author());
     if (stored.isPresent()) {
-      claim.keep();
+      claim.commit();
     } else {
-      claim.giveBack();
+      claim.rollBack();
     }
     return stored;
   }
 
   private ObjectNode prepare(Write write, Change change, ObjectNode old) {
     var desired = change.of(Optional.of(old));
-    UpdateChecks.identity(write, desired, old, kinds.release());
+    UpdateChecks.checkPreconditions(write, desired, old, kinds.release());
     return prepare(write, desired, old);
   }
 
   private ObjectNode prepare(Write write, Desired desired, ObjectNode old) {
     var resource = write.resource();
     var subresource = write.subject().subresource();
-    var object = Split.workingCopy(resource, subresource, desired.object());
+    var object = WriteScope.workingCopy(resource, subresource, desired.object());
     boolean since133 = kinds.release().atLeast(Release.V1_33);
     if (since133 && !resource.isCustom()) {
       keepEmptyLists(object, old);
     }
-    restrictAndAccount(write, desired, object, old);
+    restrictAndRecordManager(write, desired, object, old);
     var review = write.review(Operation.UPDATE, Optional.of(object), Optional.of(old));
     var emptyField = mutate(review, since133 ? EmptyFields.find(resource, desired, old) : Optional.empty());
-    Split.restoreOtherParts(resource, subresource, object, old);
+    WriteScope.restoreOtherParts(resource, subresource, object, old);
     if (!subresource.isEmpty()) {
       kinds.prepareSubresource(resource, subresource, object, old, creation::now);
     }
     if (!WITHOUT_STRATEGY.contains(subresource)) {
-      boolean changed = COMPARED_FIRST.contains(resource.qualified()) && isNewGeneration(resource, object, old);
+      boolean changed = COMPARED_BEFORE_STRATEGY.contains(resource.qualified())
+          && isNewGeneration(resource, object, old);
       kinds.prepareUpdate(resource, object, old);
       if (countsGenerations(resource) && (changed || isNewGeneration(resource, object, old))) {
         ApiObject.of(object).editMetadata().setGeneration(Metadata.generation(old) + 1);
@@ -209,17 +211,17 @@ public final class Update {
     }
     var immutable = since133 ? UpdateChecks.exposeSystemFields(write, desired.object(), object, old)
         : List.<FieldError>of();
-    var validating = kinds.validating(write.subject().requested(), resource);
-    var checked = emptyField.map(pointer -> EmptyFields.exposed(object, pointer)).orElse(object);
+    var validating = kinds.validationResource(write.subject().requested(), resource);
+    var checked = emptyField.map(pointer -> EmptyFields.withEmptyMap(object, pointer)).orElse(object);
     var errors = kinds.checkUpdate(validating, subresource, checked, old);
     var warnings = errors.isEmpty() ? warnings(write, object, old) : List.<String>of();
     if (subresource.isEmpty() && (!errors.isEmpty() || !warnings.isEmpty() || write.dryRun())) {
       claims.preview(resource, object, Optional.of(old), write.dryRun())
-          .ifPresent(allocated -> write.refuse(kinds.checkUpdate(validating, "", allocated, old), object));
+          .ifPresent(allocated -> write.throwIfInvalid(kinds.checkUpdate(validating, "", allocated, old), object));
     }
-    write.refuse(errors, object);
-    write.refuse(immutable, object);
-    write.refuse(UpdateChecks.finalizers(object, old), object);
+    write.throwIfInvalid(errors, object);
+    write.throwIfInvalid(immutable, object);
+    write.throwIfInvalid(UpdateChecks.finalizerErrors(object, old), object);
     warnings.forEach(write.warnings());
     admission.check(review);
     return object;
@@ -244,22 +246,22 @@ public final class Update {
   }
 
   /** Discards what the write may not change, and records the manager of the rest. */
-  private void restrictAndAccount(Write write, Desired desired, ObjectNode object, ObjectNode old) {
+  private void restrictAndRecordManager(Write write, Desired desired, ObjectNode object, ObjectNode old) {
     var subresource = write.subject().subresource();
     boolean since133 = kinds.release().atLeast(Release.V1_33);
     boolean ownersLast = since133 && desired.patched() && subresource.isEmpty();
     if (since133 && !ownersLast) {
       OwnerReferences.deduplicate(object, desired.patched(), write.warnings());
     }
-    boolean early = since133 && WritableMetadata.managesDiscarded(write.resource(), subresource);
-    if (!desired.accounted() && early) {
-      write.account(kinds, ownership, Optional.of(old), object);
+    boolean recordsFirst = since133 && WritableMetadata.managesDiscarded(write.resource(), subresource);
+    if (!desired.accounted() && recordsFirst) {
+      write.updateManagedFields(kinds, ownership, Optional.of(old), object);
     }
-    Split.apply(write.resource(), subresource, object, old);
-    if (!desired.accounted() && !early) {
-      write.account(kinds, ownership, Optional.of(old), object);
+    WriteScope.apply(write.resource(), subresource, object, old);
+    if (!desired.accounted() && !recordsFirst) {
+      write.updateManagedFields(kinds, ownership, Optional.of(old), object);
     }
-    Split.keepSystem(object, old);
+    WriteScope.keepSystemFields(object, old);
     if (ownersLast) { // a patch that repeats an owner becomes its manager
       OwnerReferences.deduplicate(object, true, write.warnings());
     }
@@ -284,7 +286,7 @@ public final class Update {
     if (resource.qualified().equals("priorityclasses.scheduling.k8s.io")) {
       return false;
     }
-    if (Split.meansAnotherSpec(resource, object, old)) {
+    if (WriteScope.isSpecSemanticallyChanged(resource, object, old)) {
       return true;
     }
     return resource.qualified().equals("deployments.apps")

@@ -18,26 +18,27 @@ public final class UpdateChecks {
   private UpdateChecks() {}
 
   /** Checks that the UID and the resourceVersion, if the client sent them, match the stored object. */
-  static void identity(Write write, Change.Desired desired, ObjectNode old, Release release) {
+  static void checkPreconditions(Write write, Change.Desired desired, ObjectNode old, Release release) {
     var object = desired.object();
     var resource = write.resource();
     if (!desired.patched()) {
-      uidPrecondition(write, object, old);
+      checkUid(write, object, old);
     }
-    var seen = Metadata.resourceVersion(object);
-    boolean recent = release.atLeast(Release.V1_34);
-    if (seen.isEmpty() && (resource.has(Trait.STRICT) || (recent && resource.qualified().equals(POLICY_BINDINGS)))) {
-      throw Refusals.invalid(resource.group(), recent ? resource.plural() : resource.kind(), write.subject().name(),
+    var sentVersion = Metadata.resourceVersion(object);
+    boolean since134 = release.atLeast(Release.V1_34);
+    if (sentVersion.isEmpty()
+        && (resource.has(Trait.STRICT) || (since134 && resource.qualified().equals(POLICY_BINDINGS)))) {
+      throw Refusals.invalid(resource.group(), since134 ? resource.plural() : resource.kind(), write.subject().name(),
           List.of(new FieldError("metadata.resourceVersion", "FieldValueInvalid",
-              "Invalid value: " + (recent ? "0" : "0x0") + ": must be specified for an update")));
+              "Invalid value: " + (since134 ? "0" : "0x0") + ": must be specified for an update")));
     }
-    if (!seen.isEmpty() && !seen.equals(Metadata.resourceVersion(old))) {
-      throw write.modified();
+    if (!sentVersion.isEmpty() && !sentVersion.equals(Metadata.resourceVersion(old))) {
+      throw write.modifiedConflict();
     }
   }
 
   /** Throws a conflict if the UID in a PUT differs from the stored one. Call it before all other checks. */
-  public static void uidPrecondition(Write write, ObjectNode object, ObjectNode old) {
+  public static void checkUid(Write write, ObjectNode object, ObjectNode old) {
     var resource = write.resource();
     var uid = Metadata.uid(object);
     if (!uid.isEmpty() && !uid.equals(Metadata.uid(old))) {
@@ -49,7 +50,7 @@ public final class UpdateChecks {
   }
 
   /** Throws a conflict if an apply to a missing object names a UID, since it must not create another object. */
-  public static void creatable(Write write, ObjectNode applied, Release release) {
+  public static void checkCreatable(Write write, ObjectNode applied, Release release) {
     var uid = Metadata.uid(applied);
     if (!uid.isEmpty() && release.atLeast(Release.V1_33)) {
       throw Refusals.conflict(write.group(), write.resource().plural(), write.subject().name(),
@@ -93,7 +94,7 @@ public final class UpdateChecks {
   }
 
   /** Rejects new finalizers on an object that is being deleted. */
-  static List<FieldError> finalizers(ObjectNode object, ObjectNode old) {
+  static List<FieldError> finalizerErrors(ObjectNode object, ObjectNode old) {
     if (!Metadata.isDeleting(old)) {
       return List.of();
     }

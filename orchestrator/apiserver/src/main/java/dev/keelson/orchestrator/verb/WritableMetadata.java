@@ -9,7 +9,7 @@ public final class WritableMetadata {
   public static final Set<String> ALL =
       Set.of("generateName", "labels", "annotations", "finalizers", "ownerReferences");
   /** The fields that apimachinery's ResetObjectMetaForStatus leaves to the client. */
-  private static final Set<String> NAME_PREFIX = Set.of("generateName");
+  private static final Set<String> GENERATE_NAME_ONLY = Set.of("generateName");
   private static final Set<String> ALL_BUT_OWNERS = Set.of("generateName", "labels", "annotations", "finalizers");
   private static final Set<String> ALL_BUT_LABELS =
       Set.of("generateName", "annotations", "finalizers", "ownerReferences");
@@ -20,8 +20,8 @@ public final class WritableMetadata {
 
   public static Set<String> of(Resource resource, String subresource) {
     return switch (subresource) {
-      case "status" -> resource.isCustom() ? Set.of() : withStatus(resource.plural());
-      case "ephemeralcontainers", "resize" -> NAME_PREFIX;
+      case "status" -> resource.isCustom() ? Set.of() : forStatus(resource.plural());
+      case "ephemeralcontainers", "resize" -> GENERATE_NAME_ONLY;
       default -> ALL;
     };
   }
@@ -42,12 +42,12 @@ public final class WritableMetadata {
     return subresource.equals("status") && !resource.isCustom() && STATUS_WITHOUT_METADATA.contains(resource.plural());
   }
 
-  private static Set<String> withStatus(String plural) {
+  private static Set<String> forStatus(String plural) {
     return switch (plural) {
       case "pods" -> ALL_BUT_OWNERS;
       case "deployments" -> ALL_BUT_LABELS;
       case "apiservices", "resourceclaims", "servicecidrs", "validatingadmissionpolicies", "volumeattachments" ->
-          NAME_PREFIX;
+          GENERATE_NAME_ONLY;
       case "flowschemas", "prioritylevelconfigurations" -> Set.of();
       default -> ALL;
     };

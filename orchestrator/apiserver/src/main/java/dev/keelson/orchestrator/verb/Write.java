@@ -43,12 +43,13 @@ public record Write(
   }
 
   /** Records the manager's fields with the paths of the client's version. */
-  void account(Kinds kinds, Ownership ownership, Optional<ObjectNode> old, ObjectNode object) {
+  void updateManagedFields(KindStrategies kinds, Ownership ownership, Optional<ObjectNode> old, ObjectNode object) {
     var requested = subject.requested();
-    var seen = kinds.asRequested(requested, resource(), object);
-    ownership.update(requested, old.map(stored -> kinds.asRequested(requested, resource(), stored)), seen, manager);
-    if (!Trees.isShared(seen, object)) {
-      Metadata.keep(object, seen, "managedFields");
+    var converted = kinds.asRequested(requested, resource(), object);
+    ownership.update(requested, old.map(stored -> kinds.asRequested(requested, resource(), stored)), converted,
+        manager);
+    if (!Trees.isShared(converted, object)) {
+      Metadata.copyField(object, converted, "managedFields");
     }
   }
 
@@ -61,11 +62,11 @@ public record Write(
     return Refusals.notFound(group(), resource().plural(), subject.name());
   }
 
-  Refusal modified() {
+  Refusal modifiedConflict() {
     return Refusals.modified(group(), resource().plural(), subject.name());
   }
 
-  void refuse(List<FieldError> errors, ObjectNode object) {
+  void throwIfInvalid(List<FieldError> errors, ObjectNode object) {
     if (!errors.isEmpty()) {
       throw Refusals.invalid(resource().group(), resource().kind(), Metadata.name(object), errors);
     }

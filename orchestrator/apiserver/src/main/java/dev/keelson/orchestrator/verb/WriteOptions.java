@@ -29,9 +29,9 @@ public record WriteOptions(boolean dryRun, String manager, FieldValidation valid
    * Reads the options.
    *
    * @param kind the kind of the options, such as {@code CreateOptions}
-   * @param agent names the manager when the query does not
+   * @param userAgent names the manager when the query does not
    */
-  public static WriteOptions of(Query query, String kind, String agent, Release release) {
+  public static WriteOptions of(Query query, String kind, String userAgent, Release release) {
     var errors = new ArrayList<FieldError>();
     boolean dry = dryRun(query.all("dryRun"), errors, release);
     var manager = query.text("fieldManager");
@@ -44,7 +44,8 @@ public record WriteOptions(boolean dryRun, String manager, FieldValidation valid
     if (!errors.isEmpty()) {
       throw Refusals.invalid("meta.k8s.io", kind, "", errors);
     }
-    return new WriteOptions(dry, manager.isEmpty() ? product(agent) : manager, validation, given(query));
+    return new WriteOptions(dry, manager.isEmpty() ? managerFromUserAgent(userAgent) : manager, validation,
+        given(query));
   }
 
   private static ObjectNode given(Query query) {
@@ -76,9 +77,9 @@ public record WriteOptions(boolean dryRun, String manager, FieldValidation valid
   }
 
   /** Derives the manager from the user agent: {@code kubectl/v1.32.5 (linux/amd64)} gives {@code kubectl}. */
-  private static String product(String agent) {
-    int slash = agent.indexOf('/');
-    var product = slash < 0 ? agent : agent.substring(0, slash);
+  private static String managerFromUserAgent(String userAgent) {
+    int slash = userAgent.indexOf('/');
+    var product = slash < 0 ? userAgent : userAgent.substring(0, slash);
     return product.substring(0, Math.min(product.length(), MANAGER_BYTES_MAX));
   }
 }

@@ -13,60 +13,60 @@ import dev.keelson.orchestrator.value.IpNetwork;
 public final class AddressWarnings {
   private AddressWarnings() {}
 
-  public static void find(String kind, FieldValue object, Findings found) {
-    AddressFields.addresses(kind, object).forEach(address -> address(address, found));
+  public static void check(String kind, FieldValue object, WarningSink warnings) {
+    AddressFields.addresses(kind, object).forEach(address -> checkAddress(address, warnings));
     if (kind.equals("Service")) {
-      address(ServiceField.of(object).spec().loadBalancerIP(), found);
+      checkAddress(ServiceField.of(object).spec().loadBalancerIP(), warnings);
     }
     if (kind.equals("EndpointSlice")) {
-      names(EndpointSliceField.of(object), found);
+      checkFqdnAddresses(EndpointSliceField.of(object), warnings);
     }
-    AddressFields.networks(kind, object).forEach(network -> network(network, found));
+    AddressFields.networks(kind, object).forEach(network -> checkCidr(network, warnings));
   }
 
   /** Warns of leading zeros in a slice of type FQDN, the only place where validation accepts them. */
-  private static void names(EndpointSliceField slice, Findings found) {
+  private static void checkFqdnAddresses(EndpointSliceField slice, WarningSink warnings) {
     if (slice.addressType().is("FQDN")) {
       slice.endpoints().stream().flatMap(endpoint -> endpoint.addresses().stream()).forEach(name ->
           IpForms.withoutLeadingZeros(name.text())
-              .ifPresent(plain -> found.add(name, nonStandard(name, "IP address", plain))));
+              .ifPresent(plain -> warnings.add(name, nonStandard(name, "IP address", plain))));
     }
   }
 
   /** Checks the status of a Service or an Ingress. Kubernetes names the list entry, not its field. */
-  public static void ofLoadBalancer(FieldValue object, Findings found) {
+  public static void checkLoadBalancer(FieldValue object, WarningSink warnings) {
     ServiceField.of(object).status().loadBalancer().ingress()
-        .forEach(entry -> address(entry.with(entry.ip().node()), found));
+        .forEach(entry -> checkAddress(entry.with(entry.ip().node()), warnings));
   }
 
-  public static void ofPodStatus(PodField pod, Findings found) {
-    pod.status().podIPs().forEach(entry -> address(entry.ip(), found));
-    pod.status().hostIPs().forEach(entry -> address(entry.ip(), found));
+  public static void checkPodStatus(PodField pod, WarningSink warnings) {
+    pod.status().podIPs().forEach(entry -> checkAddress(entry.ip(), warnings));
+    pod.status().hostIPs().forEach(entry -> checkAddress(entry.ip(), warnings));
   }
 
-  private static void address(FieldValue address, Findings found) {
+  private static void checkAddress(FieldValue address, WarningSink warnings) {
     var text = address.text();
     var canonical = IpForms.canonical(text);
     if (canonical.equals(text)) {
       return;
     }
-    found.add(address, IpForms.isMapped(text)
+    warnings.add(address, IpForms.isMapped(text)
         ? nonStandard(address, "IP address", canonical) : notCanonical(address, "address", canonical));
   }
 
-  private static void network(FieldValue cidr, Findings found) {
+  private static void checkCidr(FieldValue cidr, WarningSink warnings) {
     var text = cidr.text();
     IpNetwork.parse(text).ifPresent(network -> {
       var address = IpForms.addressOf(text);
       boolean ambiguous = IpForms.hasHostBits(text);
       if (ambiguous) {
-        found.add(cidr, "CIDR value \"%s\" is ambiguous in this context (should be \"%s\" or \"%s/%d\"?)"
+        warnings.add(cidr, "CIDR value \"%s\" is ambiguous in this context (should be \"%s\" or \"%s/%d\"?)"
             .formatted(text, network, IpForms.canonical(address), network.base().bits()));
       }
       if (IpForms.hasPaddedLength(text) || IpForms.isMapped(address)) {
-        found.add(cidr, nonStandard(cidr, "CIDR value", network.toString()));
+        warnings.add(cidr, nonStandard(cidr, "CIDR value", network.toString()));
       } else if (!ambiguous && !network.toString().equals(text)) {
-        found.add(cidr, notCanonical(cidr, "CIDR value", network.toString()));
+        warnings.add(cidr, notCanonical(cidr, "CIDR value", network.toString()));
       }
     });
   }

@@ -14,50 +14,51 @@ public final class NetworkWarnings {
 
   private NetworkWarnings() {}
 
-  public static void ofService(ServiceField service, Findings found) {
+  public static void checkService(ServiceField service, WarningSink warnings) {
     var spec = service.spec();
     if (service.metadata().annotations().key(OLD_HINTS).present()) {
-      found.add("annotation " + OLD_HINTS + " is deprecated, please use service.kubernetes.io/topology-mode instead");
+      warnings.add("annotation " + OLD_HINTS
+          + " is deprecated, please use service.kubernetes.io/topology-mode instead");
     }
     if (service.release().atLeast(Release.V1_34) && spec.type().is("ClusterIP")
         && spec.clusterIP().is("None")) {
-      ofHeadless(spec, found);
+      checkHeadless(spec, warnings);
     }
     boolean hasExternalIps = !spec.externalIPs().blank();
     if (hasExternalIps && service.release().atLeast(Release.V1_36)) {
-      found.add("spec.externalIPs is deprecated and may no longer be implemented in some clusters");
+      warnings.add("spec.externalIPs is deprecated and may no longer be implemented in some clusters");
     }
-    AddressWarnings.find("Service", service, found);
-    boolean isAlias = spec.type().is("ExternalName");
-    if (isAlias && hasExternalIps) {
-      found.add("spec.externalIPs is ignored when spec.type is \"ExternalName\"");
+    AddressWarnings.check("Service", service, warnings);
+    boolean isExternalName = spec.type().is("ExternalName");
+    if (isExternalName && hasExternalIps) {
+      warnings.add("spec.externalIPs is ignored when spec.type is \"ExternalName\"");
     }
-    if (!isAlias && !spec.externalName().blank()) {
-      found.add("spec.externalName is ignored when spec.type is not \"ExternalName\"");
+    if (!isExternalName && !spec.externalName().blank()) {
+      warnings.add("spec.externalName is ignored when spec.type is not \"ExternalName\"");
     }
     if (spec.trafficDistribution().is("PreferClose") && service.release().atLeast(Release.V1_35)) {
-      found.add(spec.trafficDistribution(), "\"PreferClose\" is deprecated; use \"PreferSameZone\"");
+      warnings.add(spec.trafficDistribution(), "\"PreferClose\" is deprecated; use \"PreferSameZone\"");
     }
   }
 
-  private static void ofHeadless(ServiceSpecField spec, Findings found) {
+  private static void checkHeadless(ServiceSpecField spec, WarningSink warnings) {
     Stream.of(spec.loadBalancerIP(), spec.externalIPs()).filter(field -> !field.blank())
-        .forEach(field -> found.add(field.path() + " is ignored for headless services"));
+        .forEach(field -> warnings.add(field.path() + " is ignored for headless services"));
     if (spec.sessionAffinity().is("ClientIP")) {
-      found.add("spec.SessionAffinity is ignored for headless services");
+      warnings.add("spec.SessionAffinity is ignored for headless services");
     }
   }
 
-  public static void ofNewSlice(EndpointSliceField slice, Findings found) {
+  public static void checkNewSlice(EndpointSliceField slice, WarningSink warnings) {
     if (slice.addressType().is("FQDN")) {
-      found.add("spec.addressType: FQDN endpoints are deprecated");
+      warnings.add("spec.addressType: FQDN endpoints are deprecated");
     }
   }
 
-  public static void ofNewIngress(IngressField ingress, Findings found) {
+  public static void checkNewIngress(IngressField ingress, WarningSink warnings) {
     if (ingress.metadata().annotations().key(OLD_CLASS).present()
         && !ingress.spec().ingressClassName().present()) {
-      found.add("annotation \"" + OLD_CLASS + "\" is deprecated, please use 'spec.ingressClassName' instead");
+      warnings.add("annotation \"" + OLD_CLASS + "\" is deprecated, please use 'spec.ingressClassName' instead");
     }
   }
 }

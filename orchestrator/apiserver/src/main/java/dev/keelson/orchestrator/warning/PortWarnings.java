@@ -11,9 +11,9 @@ import java.util.Optional;
 final class PortWarnings {
   private PortWarnings() {}
 
-  static void find(List<ContainerField> containers, Findings found) {
+  static void check(List<ContainerField> containers, WarningSink found) {
     var ports = containers.stream().flatMap(container -> container.ports().stream())
-        .limit(Findings.COMPARED_MAX).toList();
+        .limit(WarningSink.COMPARED_MAX).toList();
     var byNumber = new HashMap<String, List<ContainerPortField>>();
     for (var port : ports) {
       if (!port.hostIP().blank() && port.hostPort().number() == 0) {

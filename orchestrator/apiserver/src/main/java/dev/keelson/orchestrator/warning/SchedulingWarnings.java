@@ -22,43 +22,44 @@ final class SchedulingWarnings {
         .map(successor -> "deprecated since v1." + minor + "; use \"" + successor + "\" instead");
   }
 
-  static void ofNodes(PodSpecField spec, Findings found) {
+  static void checkNodeSelection(PodSpecField spec, WarningSink found) {
     for (var key : spec.nodeSelector().keys()) {
       deprecation(key).ifPresent(text -> found.add(spec.nodeSelector().key(key), text));
     }
     var affinity = spec.affinity().nodeAffinity();
     affinity.requiredDuringSchedulingIgnoredDuringExecution().nodeSelectorTerms()
-        .forEach(term -> nodeTerm(term, found));
+        .forEach(term -> checkNodeTerm(term, found));
     affinity.preferredDuringSchedulingIgnoredDuringExecution()
-        .forEach(weighted -> nodeTerm(weighted.preference(), found));
+        .forEach(weighted -> checkNodeTerm(weighted.preference(), found));
     for (var constraint : spec.topologySpreadConstraints()) {
-      label(constraint.topologyKey(), found);
-      selector(constraint.labelSelector(), found);
+      checkLabel(constraint.topologyKey(), found);
+      checkSelector(constraint.labelSelector(), found);
     }
   }
 
-  static void ofPods(PodSpecField spec, Findings found) {
+  static void checkPodAffinity(PodSpecField spec, WarningSink found) {
     for (var terms : List.of(spec.affinity().podAffinity(), PodAffinityField.of(spec.affinity().podAntiAffinity()))) {
-      terms.requiredDuringSchedulingIgnoredDuringExecution().forEach(term -> selector(term.labelSelector(), found));
+      terms.requiredDuringSchedulingIgnoredDuringExecution()
+          .forEach(term -> checkSelector(term.labelSelector(), found));
       terms.preferredDuringSchedulingIgnoredDuringExecution()
-          .forEach(weighted -> selector(weighted.podAffinityTerm().labelSelector(), found));
+          .forEach(weighted -> checkSelector(weighted.podAffinityTerm().labelSelector(), found));
     }
   }
 
-  private static void nodeTerm(NodeSelectorTermField term, Findings found) {
+  private static void checkNodeTerm(NodeSelectorTermField term, WarningSink found) {
     for (var expression : term.matchExpressions()) {
-      label(expression.key(), found);
+      checkLabel(expression.key(), found);
       for (var value : expression.values()) {
-        Labels.value(value.text()).forEach(problem -> found.add(value, value.text() + " is invalid, " + problem));
+        Labels.valueErrors(value.text()).forEach(problem -> found.add(value, value.text() + " is invalid, " + problem));
       }
     }
   }
 
-  private static void label(FieldValue key, Findings found) {
+  private static void checkLabel(FieldValue key, WarningSink found) {
     deprecation(key.text()).ifPresent(text -> found.add(key, key.text() + " is " + text));
   }
 
-  private static void selector(LabelSelectorField selector, Findings found) {
+  private static void checkSelector(LabelSelectorField selector, WarningSink found) {
     if (!selector.present()) {
       found.add(selector, "a null labelSelector results in matching no pod");
     }

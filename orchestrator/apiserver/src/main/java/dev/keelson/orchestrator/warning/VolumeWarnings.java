@@ -17,14 +17,14 @@ import java.util.Optional;
 public final class VolumeWarnings {
   private static final Map<String, String> DEPRECATED = Map.of(
       Volume.GIT_REPO_FIELD, "deprecated in v1.11, and disabled by default in v1.33+",
-      Volume.PHOTON_PERSISTENT_DISK_FIELD, removed(11, 16),
-      Volume.SCALE_IO_FIELD, removed(16, 22),
-      Volume.FLOCKER_FIELD, removed(22, 25),
-      Volume.STORAGEOS_FIELD, removed(22, 25),
-      Volume.QUOBYTE_FIELD, removed(22, 25),
-      Volume.GLUSTERFS_FIELD, removed(25, 26),
-      Volume.CEPHFS_FIELD, removed(28, 31),
-      Volume.RBD_FIELD, removed(28, 31));
+      Volume.PHOTON_PERSISTENT_DISK_FIELD, removalMessage(11, 16),
+      Volume.SCALE_IO_FIELD, removalMessage(16, 22),
+      Volume.FLOCKER_FIELD, removalMessage(22, 25),
+      Volume.STORAGEOS_FIELD, removalMessage(22, 25),
+      Volume.QUOBYTE_FIELD, removalMessage(22, 25),
+      Volume.GLUSTERFS_FIELD, removalMessage(25, 26),
+      Volume.CEPHFS_FIELD, removalMessage(28, 31),
+      Volume.RBD_FIELD, removalMessage(28, 31));
 
   /** A file in a volume. {@code source} describes its source in a projected volume, and is otherwise empty. */
   private record VolumeFile(String path, String source) {
@@ -51,18 +51,18 @@ public final class VolumeWarnings {
 
   private VolumeWarnings() {}
 
-  private static String removed(int deprecated, int gone) {
-    return "deprecated in v1." + deprecated + ", non-functional in v1." + gone + "+";
+  private static String removalMessage(int deprecated, int removedIn) {
+    return "deprecated in v1." + deprecated + ", non-functional in v1." + removedIn + "+";
   }
 
-  private static String spelled(String type) {
+  private static String nameInMessage(String type) {
     return type.equals(Volume.STORAGEOS_FIELD) ? "storageOS" : type;
   }
 
-  public static void ofPersistentVolume(PersistentVolumeSpecField spec, Findings found) {
+  public static void checkPersistentVolume(PersistentVolumeSpecField spec, WarningSink found) {
     DEPRECATED.forEach((type, text) -> {
       if (spec.at(type).present() && !type.equals(Volume.FLOCKER_FIELD) && !type.equals(Volume.QUOBYTE_FIELD)) {
-        found.add(spec.at(spelled(type)), text);
+        found.add(spec.at(nameInMessage(type)), text);
       }
     });
     var reclaim = spec.persistentVolumeReclaimPolicy();
@@ -72,18 +72,18 @@ public final class VolumeWarnings {
     }
   }
 
-  public static void ofClaim(VolumeResourceRequirementsField resources, Findings found) {
-    found.fractionalBytes(resources.requests().key("storage"));
-    found.fractionalBytes(resources.limits().key("storage"));
+  public static void checkClaim(VolumeResourceRequirementsField resources, WarningSink found) {
+    found.checkWholeBytes(resources.requests().key("storage"));
+    found.checkWholeBytes(resources.limits().key("storage"));
   }
 
-  static void find(ListField<VolumeField> volumes, Findings found) {
+  static void check(ListField<VolumeField> volumes, WarningSink found) {
     for (var volume : volumes) {
       for (var type : volume.keys()) {
         Optional.ofNullable(DEPRECATED.get(type))
-            .ifPresent(text -> found.add(volume.at(spelled(type)), text));
+            .ifPresent(text -> found.add(volume.at(nameInMessage(type)), text));
       }
-      ofClaim(volume.ephemeral().volumeClaimTemplate().spec().resources(), found);
+      checkClaim(volume.ephemeral().volumeClaimTemplate().spec().resources(), found);
     }
     for (var field : volumes) {
       var volume = field.view();
@@ -96,11 +96,11 @@ public final class VolumeWarnings {
       if (volume.hasDownwardAPI()) {
         overlaps(volume, "DownwardAPI", fields(volume.downwardAPI().items(), ""), found);
       }
-      projected(volume, found);
+      checkProjected(volume, found);
     }
   }
 
-  private static void projected(Volume volume, Findings found) {
+  private static void checkProjected(Volume volume, WarningSink found) {
     var files = new ArrayList<VolumeFile>();
     for (var source : volume.projected().sources()) {
       if (source.isEmpty()) {
@@ -132,8 +132,8 @@ public final class VolumeWarnings {
     return kind + " " + GoQuote.quote(name);
   }
 
-  private static void overlaps(Volume volume, String description, List<VolumeFile> files, Findings found) {
-    for (int i = 1; i < Math.min(files.size(), Findings.COMPARED_MAX); i++) {
+  private static void overlaps(Volume volume, String description, List<VolumeFile> files, WarningSink found) {
+    for (int i = 1; i < Math.min(files.size(), WarningSink.COMPARED_MAX); i++) {
       var file = files.get(i);
       files.subList(0, i).stream().filter(file::overlaps).takeWhile(_ -> !found.isFull()).forEach(other ->
           found.add(prefix(volume, description) + ": overlapping paths: " + file.text() + " with " + other.text()));

@@ -7,11 +7,11 @@ import dev.keelson.orchestrator.rules.fields.batch.v1.JobSpecField;
 public final class WorkloadWarnings {
   private WorkloadWarnings() {}
 
-  public static void ofStatefulSet(StatefulSetSpecField spec, boolean isNew, Findings found) {
+  public static void checkStatefulSet(StatefulSetSpecField spec, boolean isNew, WarningSink found) {
     for (var claim : spec.volumeClaimTemplates()) {
       // Kubernetes spells the path differently for an update.
-      var resources = claim.spec().shownAs(isNew ? claim : claim.misspelled("Spec")).resources();
-      VolumeWarnings.ofClaim(resources, found);
+      var resources = claim.spec().shownAs(isNew ? claim : claim.pseudoField("Spec")).resources();
+      VolumeWarnings.checkClaim(resources, found);
     }
     var history = spec.revisionHistoryLimit();
     if (history.number() < 0) {
@@ -19,7 +19,7 @@ public final class WorkloadWarnings {
     }
   }
 
-  public static void ofJob(JobSpecField spec, Findings found) {
+  public static void checkJob(JobSpecField spec, WarningSink found) {
     if (spec.completionMode().is("Indexed") && spec.completions().number() > 100_000
         && spec.parallelism().number() > 10_000) {
       found.add(spec, "In Indexed Jobs with a number of completions higher than 10^5 and a parallelism higher than"

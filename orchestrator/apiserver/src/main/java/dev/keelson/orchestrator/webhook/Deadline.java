@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.webhook;
 
 import dev.keelson.base.worker.Threads;
-import dev.keelson.orchestrator.webhook.Caller.CallFailed;
+import dev.keelson.orchestrator.webhook.WebhookCaller.CallFailed;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -23,15 +23,15 @@ final class Deadline {
     T run() throws IOException, GeneralSecurityException, CallFailed;
   }
 
-  static <T> T within(Duration limit, Call<T> call)
+  static <T> T within(Duration timeout, Call<T> call)
       throws IOException, GeneralSecurityException, CallFailed, TimeoutException {
     var task = new FutureTask<>(call::run);
     var thread = Threads.start("webhook", task);
     try {
-      return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException failed) {
-      throw cause(failed);
-    } catch (InterruptedException ending) {
+      throw rethrowCause(failed);
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new CallFailed("failed to call webhook: the API server is shutting down");
     } finally {
@@ -40,7 +40,7 @@ final class Deadline {
     }
   }
 
-  private static RuntimeException cause(ExecutionException failed)
+  private static RuntimeException rethrowCause(ExecutionException failed)
       throws IOException, GeneralSecurityException, CallFailed {
     switch (failed.getCause()) {
       case IOException broken -> throw broken;

@@ -3,13 +3,13 @@ package dev.keelson.orchestrator.webhook;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.keelson.orchestrator.client.https.Kubeconfig;
-import dev.keelson.orchestrator.webhook.Caller.CallFailed;
+import dev.keelson.orchestrator.webhook.WebhookCaller.CallFailed;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.client.ClientConnection;
 import dev.keelson.serving.http.client.ClientRequest;
-import dev.keelson.serving.http.client.Parsing;
 import dev.keelson.serving.http.client.ResponseHead;
 import dev.keelson.serving.http.client.Sockets;
+import dev.keelson.serving.http.client.Strictness;
 import dev.keelson.serving.http.tls.TlsFailure;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -71,17 +71,17 @@ public record HttpEndpoint(String url, SSLContext tls, Optional<String> token) {
   }
 
   /** Like {@link #post}, for a URL-encoded form. */
-  public Response postForm(String form, List<Header> more, Duration timeout) throws IOException {
-    var headers = new ArrayList<>(more);
+  public Response postForm(String form, List<Header> extraHeaders, Duration timeout) throws IOException {
+    var headers = new ArrayList<>(extraHeaders);
     headers.add(new Header("Content-Type", "application/x-www-form-urlencoded"));
     return send("POST", headers, form.getBytes(UTF_8), timeout);
   }
 
-  private Response send(String method, List<Header> more, byte[] body, Duration timeout) throws IOException {
+  private Response send(String method, List<Header> extraHeaders, byte[] body, Duration timeout) throws IOException {
     try {
-      return Deadline.within(timeout, () -> exchange(method, more, body, timeout));
-    } catch (TimeoutException | SocketTimeoutException late) {
-      throw new IOException("context deadline exceeded", late);
+      return Deadline.within(timeout, () -> exchange(method, extraHeaders, body, timeout));
+    } catch (TimeoutException | SocketTimeoutException timedOut) {
+      throw new IOException("context deadline exceeded", timedOut);
     } catch (SSLException refused) {
       throw new IOException(TlsFailure.text(refused), refused);
     } catch (GeneralSecurityException | CallFailed | IllegalArgumentException broken) {
@@ -89,17 +89,19 @@ public record HttpEndpoint(String url, SSLContext tls, Optional<String> token) {
     }
   }
 
-  private Response exchange(String method, List<Header> more, byte[] body, Duration timeout) throws IOException {
+  private Response exchange(String method, List<Header> extraHeaders, byte[] body, Duration timeout)
+      throws IOException {
     // Unlike URI, URL also finds a host that contains an underscore.
     var target = URI.create(url).toURL();
     var host = target.getHost().replaceAll("[\\[\\]]", "");
     var request = new ClientRequest(method, (target.getPath().isEmpty() ? "/" : "") + target.getFile(),
-        target.getPort() < 0 ? target.getHost() : Sockets.authority(host, target.getPort()), headers(more), body);
+        target.getPort() < 0 ? target.getHost() : Sockets.authority(host, target.getPort()), headers(extraHeaders),
+        body);
     try (var plain = HttpsCaller.connect(host, target.getPort() < 0 ? target.getDefaultPort() : target.getPort(),
             timeout);
         var connection = new ClientConnection(
-            target.getProtocol().equals("http") ? plain : Sockets.secure(tls, plain, host, true, timeout))) {
-      var head = connection.send(request, Parsing.LENIENT);
+            target.getProtocol().equals("http") ? plain : Sockets.startTls(tls, plain, host, true, timeout))) {
+      var head = connection.send(request, Strictness.LENIENT);
       var content = connection.body(head).readNBytes(RESPONSE_BYTES_MAX + 1);
       if (content.length > RESPONSE_BYTES_MAX) {
         throw new IOException("the response is larger than " + (RESPONSE_BYTES_MAX >> 20) + " MiB");
@@ -108,10 +110,10 @@ public record HttpEndpoint(String url, SSLContext tls, Optional<String> token) {
     }
   }
 
-  private List<Header> headers(List<Header> more) {
+  private List<Header> headers(List<Header> extraHeaders) {
     var headers = new ArrayList<>(List.of(new Header("Accept", "application/json, */*"),
         new Header("User-Agent", "kube-apiserver"), new Header("Connection", "close")));
-    headers.addAll(more);
+    headers.addAll(extraHeaders);
     token.ifPresent(bearer -> headers.add(new Header("Authorization", "Bearer " + bearer)));
     return headers;
   }

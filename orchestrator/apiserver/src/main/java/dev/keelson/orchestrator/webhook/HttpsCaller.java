@@ -13,9 +13,9 @@ import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.client.ClientConnection;
 import dev.keelson.serving.http.client.ClientRequest;
 import dev.keelson.serving.http.client.DialException;
-import dev.keelson.serving.http.client.Parsing;
 import dev.keelson.serving.http.client.ResponseHead;
 import dev.keelson.serving.http.client.Sockets;
+import dev.keelson.serving.http.client.Strictness;
 import dev.keelson.serving.http.tls.TlsFailure;
 import java.io.EOFException;
 import java.io.IOException;
@@ -44,7 +44,7 @@ import javax.net.ssl.SSLSocket;
  * Calls webhooks over HTTPS: at their URL, or at an endpoint of their service. The server's certificate is verified
  * with the configured caBundle, or with the system's CAs. Thread-safe; each call runs on a thread of its own.
  */
-public final class HttpsCaller implements Caller {
+public final class HttpsCaller implements WebhookCaller {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int CONTEXTS_MAX = 100;
   private static final int HTTPS_PORT = 443;
@@ -72,33 +72,34 @@ public final class HttpsCaller implements Caller {
   }
 
   @Override
-  public JsonNode call(WebhookClientConfig client, JsonNode review, Duration limit) throws CallFailed {
+  public JsonNode call(WebhookClientConfig client, JsonNode review, Duration timeout) throws CallFailed {
     var service = client.service();
-    var query = "?timeout=" + limit.toSeconds() + "s";
-    var shown = (service.isPresent() ? ServiceAddress.shown(service) : client.url().orElse("")) + query;
-    var failed = "failed to call webhook: Post \"" + shown + "\": ";
+    var query = "?timeout=" + timeout.toSeconds() + "s";
+    var displayUrl = (service.isPresent() ? ServiceAddress.displayUrl(service) : client.url().orElse("")) + query;
+    var errorPrefix = "failed to call webhook: Post \"" + displayUrl + "\": ";
     try {
-      return Deadline.within(limit, () -> {
+      return Deadline.within(timeout, () -> {
         var urls = service.isPresent()
-            ? ServiceAddress.all(service, lookup, random) : List.of(client.url().orElse(""));
-        return postToAny(urls.stream().map(url -> url + query).iterator(), client, review, limit);
+            ? ServiceAddress.endpointUrls(service, lookup, random) : List.of(client.url().orElse(""));
+        return postToAny(urls.stream().map(url -> url + query).iterator(), client, review, timeout);
       });
-    } catch (TimeoutException | SocketTimeoutException late) {
-      throw new CallFailed(failed + "context deadline exceeded");
+    } catch (TimeoutException | SocketTimeoutException timedOut) {
+      throw new CallFailed(errorPrefix + "context deadline exceeded");
     } catch (SSLException refused) {
-      throw new CallFailed(failed + TlsFailure.text(refused));
-    } catch (DialException unreached) {
-      throw new CallFailed(failed + (unreached.isTimeout() ? "context deadline exceeded" : unreached.getMessage()));
+      throw new CallFailed(errorPrefix + TlsFailure.text(refused));
+    } catch (DialException dialFailure) {
+      throw new CallFailed(errorPrefix + (dialFailure.isTimeout() ? "context deadline exceeded"
+          : dialFailure.getMessage()));
     } catch (IOException | GeneralSecurityException | IllegalArgumentException broken) {
-      throw new CallFailed(failed + broken.getMessage());
+      throw new CallFailed(errorPrefix + broken.getMessage());
     }
   }
 
-  private JsonNode postToAny(Iterator<String> urls, WebhookClientConfig client, JsonNode review, Duration limit)
+  private JsonNode postToAny(Iterator<String> urls, WebhookClientConfig client, JsonNode review, Duration timeout)
       throws IOException, GeneralSecurityException, CallFailed {
     while (true) {
       try {
-        return post(URI.create(urls.next()), client, review, limit);
+        return post(URI.create(urls.next()), client, review, timeout);
       } catch (DialException failure) {
         // Nothing was sent, so the next endpoint can be tried: a pod stays listed for a moment after it has exited.
         boolean unreachable =
@@ -110,7 +111,7 @@ public final class HttpsCaller implements Caller {
     }
   }
 
-  private JsonNode post(URI uri, WebhookClientConfig client, JsonNode review, Duration limit)
+  private JsonNode post(URI uri, WebhookClientConfig client, JsonNode review, Duration timeout)
       throws IOException, GeneralSecurityException, CallFailed {
     // Unlike URI, URL also finds a host that contains an underscore.
     var url = uri.toURL();
@@ -121,14 +122,14 @@ public final class HttpsCaller implements Caller {
     var service = client.service();
     var peer = new Peer(host, port, service.isPresent() ? Optional.of(ServiceAddress.host(service)) : Optional.empty(),
         client.caBundleText());
-    var kept = idle.take(peer);
-    if (kept.isPresent()) {
-      var head = sendUnlessClosed(kept.get(), request);
+    var pooled = idle.take(peer);
+    if (pooled.isPresent()) {
+      var head = sendUnlessClosed(pooled.get(), request);
       if (head.isPresent()) {
-        return receive(peer, kept.get(), head.get());
+        return receive(peer, pooled.get(), head.get());
       }
     }
-    var connection = open(peer, limit);
+    var connection = open(peer, timeout);
     return receive(peer, connection, send(connection, request));
   }
 
@@ -150,17 +151,17 @@ public final class HttpsCaller implements Caller {
 
   private static ResponseHead send(ClientConnection connection, ClientRequest request) throws IOException {
     try {
-      return connection.send(request, Parsing.LENIENT);
+      return connection.send(request, Strictness.LENIENT);
     } catch (IOException failure) {
       connection.close();
       throw failure;
     }
   }
 
-  private ClientConnection open(Peer peer, Duration limit) throws IOException, GeneralSecurityException {
+  private ClientConnection open(Peer peer, Duration timeout) throws IOException, GeneralSecurityException {
     var tls = context(peer.caBundle());
-    var socket = Sockets.secure(
-        tls, connect(peer.host(), peer.port(), limit), peer.host(), peer.serviceName().isEmpty(), limit);
+    var socket = Sockets.startTls(
+        tls, connect(peer.host(), peer.port(), timeout), peer.host(), peer.serviceName().isEmpty(), timeout);
     try {
       if (peer.serviceName().isPresent()) {
         verifyName(socket, peer.serviceName().get(), peer.host());
@@ -172,9 +173,9 @@ public final class HttpsCaller implements Caller {
     }
   }
 
-  static Socket connect(String host, int port, Duration limit) throws DialException {
+  static Socket connect(String host, int port, Duration timeout) throws DialException {
     try {
-      return GoDialer.connect(host, port, limit);
+      return GoDialer.connect(host, port, timeout);
     } catch (IOException failure) {
       throw new DialException(host, port, failure);
     }
@@ -184,7 +185,7 @@ public final class HttpsCaller implements Caller {
   private static void verifyName(SSLSocket socket, String serviceName, String host)
       throws IOException, CertificateException {
     var certificate = (X509Certificate) socket.getSession().getPeerCertificates()[0];
-    if (!TlsFailure.isFor(certificate, serviceName) && !TlsFailure.isFor(certificate, host)) {
+    if (!TlsFailure.matchesHost(certificate, serviceName) && !TlsFailure.matchesHost(certificate, host)) {
       throw new CertificateException(TlsFailure.ofCertificate(new CertificateException(), certificate, serviceName));
     }
   }
@@ -198,7 +199,7 @@ public final class HttpsCaller implements Caller {
     }
     var context = contexts.get(caBundle);
     if (context == null) {
-      context = Authorities.trusting(caBundle);
+      context = CaBundle.sslContext(caBundle);
       contexts.put(caBundle, context);
     }
     return context;

@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 /** Logs one line when a server starts to fail and one when it works again, at most once a minute. Thread-safe. */
 public final class OutageLog {
   private static final Logger LOG = LoggerFactory.getLogger(OutageLog.class);
-  private static final Duration PAUSE = Duration.ofMinutes(1);
+  private static final Duration MIN_INTERVAL = Duration.ofMinutes(1);
 
   private final String server;
   private final InstantSource clock;
@@ -24,7 +24,7 @@ public final class OutageLog {
   public synchronized void failed(String cause, String consequence) {
     if (!isReported && !clock.instant().isBefore(quietUntil)) {
       isReported = true;
-      quietUntil = clock.instant().plus(PAUSE);
+      quietUntil = clock.instant().plus(MIN_INTERVAL);
       LOG.warn("Requests to {} fail: {}; {}", server, cause, consequence);
     }
   }

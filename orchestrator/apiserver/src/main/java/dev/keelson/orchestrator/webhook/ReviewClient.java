@@ -21,8 +21,8 @@ public final class ReviewClient {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int ATTEMPTS = 5;
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
-  private static final Set<Integer> TEMPORARY = Set.of(429, 500, 502, 503, 504);
+  private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
+  private static final Set<Integer> RETRYABLE_STATUSES = Set.of(429, 500, 502, 503, 504);
   /** Clients without credentials can cause calls, and each call takes a connection. */
   private static final int CALLS_MAX = 64;
 
@@ -54,31 +54,31 @@ public final class ReviewClient {
   private HttpEndpoint.Response withDeadline(byte[] review) throws IOException {
     try {
       return Deadline.within(timeout, () -> withRetries(review));
-    } catch (TimeoutException late) {
-      throw new IOException("context deadline exceeded", late);
-    } catch (GeneralSecurityException | Caller.CallFailed failed) {
+    } catch (TimeoutException stopped) {
+      throw new IOException("context deadline exceeded", stopped);
+    } catch (GeneralSecurityException | WebhookCaller.CallFailed failed) {
       throw new IOException(failed.getMessage(), failed);
     }
   }
 
   private HttpEndpoint.Response withRetries(byte[] review) throws IOException {
     try {
-      var pause = FIRST_PAUSE;
+      var backoff = INITIAL_BACKOFF;
       for (int attempt = 1; attempt < ATTEMPTS; attempt++) {
         try {
           var response = post(review);
-          if (!TEMPORARY.contains(response.status())) {
+          if (!RETRYABLE_STATUSES.contains(response.status())) {
             return response;
           }
         } catch (SocketException | EOFException _) {
           // The connection broke. A refused one is a DialException, and is not retried, as in kube-apiserver.
         }
-        Thread.sleep(pause);
-        pause = pause.multipliedBy(3).dividedBy(2);
+        Thread.sleep(backoff);
+        backoff = backoff.multipliedBy(3).dividedBy(2);
       }
       return post(review);
-    } catch (InterruptedException late) {
-      throw new IOException("context canceled", late);
+    } catch (InterruptedException stopped) {
+      throw new IOException("context canceled", stopped);
     }
   }
 

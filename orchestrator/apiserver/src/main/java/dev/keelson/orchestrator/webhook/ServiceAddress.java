@@ -8,7 +8,7 @@ import dev.keelson.orchestrator.types.core.v1.Endpoints;
 import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.types.core.v1.ServicePort;
 import dev.keelson.orchestrator.types.core.v1.ServiceType;
-import dev.keelson.orchestrator.webhook.Caller.CallFailed;
+import dev.keelson.orchestrator.webhook.WebhookCaller.CallFailed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 
 /** Finds the endpoints of a service (ServiceReference). */
 public final class ServiceAddress {
-  private static final int HTTPS = 443;
+  private static final int HTTPS_PORT = 443;
 
   private ServiceAddress() {}
 
@@ -26,8 +26,8 @@ public final class ServiceAddress {
   }
 
   /** Returns the URL for error messages. */
-  public static String shown(ServiceReference service) {
-    return "https://" + host(service) + ":" + service.port().orElse(HTTPS) + path(service);
+  public static String displayUrl(ServiceReference service) {
+    return "https://" + host(service) + ":" + service.port().orElse(HTTPS_PORT) + path(service);
   }
 
   private static String path(ServiceReference service) {
@@ -35,24 +35,25 @@ public final class ServiceAddress {
   }
 
   /** The URLs of the ready endpoints, at least one; in random order, so that all share the load. */
-  public static List<String> all(ServiceReference service, Lookup lookup, RandomGenerator random) throws CallFailed {
+  public static List<String> endpointUrls(ServiceReference service, Lookup lookup, RandomGenerator random)
+      throws CallFailed {
     var name = service.name();
     var namespace = service.namespace();
-    var there = lookup.sure(Service.TYPE, namespace, name)
+    var target = lookup.findOrRead(Service.TYPE, namespace, name)
         .orElseThrow(() -> new CallFailed("failed to call webhook: service \"" + name + "\" not found"));
-    if (there.spec().type() == ServiceType.EXTERNAL_NAME) {
-      return List.of("https://" + there.spec().externalName() + ":"
-          + service.port().orElse(HTTPS) + path(service));
+    if (target.spec().type() == ServiceType.EXTERNAL_NAME) {
+      return List.of("https://" + target.spec().externalName() + ":"
+          + service.port().orElse(HTTPS_PORT) + path(service));
     }
-    var port = port(service, there.spec().ports());
-    var endpoints = lookup.sure(Endpoints.TYPE, namespace, name);
+    var port = port(service, target.spec().ports());
+    var endpoints = lookup.findOrRead(Endpoints.TYPE, namespace, name);
     var urls = new ArrayList<String>();
     for (var subset : endpoints.orElse(Endpoints.ABSENT).subsets()) {
       subset.ports().stream().filter(each -> each.name().equals(port))
           .forEach(each -> subset.addresses().forEach(address -> urls.add(url(service, address, each))));
     }
     if (urls.isEmpty()) {
-      throw new CallFailed("failed to call webhook: Post \"" + shown(service)
+      throw new CallFailed("failed to call webhook: Post \"" + displayUrl(service)
           + "\": no endpoints available for service \"" + name + "\"");
     }
     Collections.shuffle(urls, random);
@@ -66,7 +67,7 @@ public final class ServiceAddress {
 
   /** Returns the name of the service port, by which Endpoints identify it. */
   private static String port(ServiceReference service, List<ServicePort> ports) throws CallFailed {
-    int wanted = service.port().orElse(HTTPS);
+    int wanted = service.port().orElse(HTTPS_PORT);
     for (var port : ports) {
       if (port.port() == wanted) {
         return port.name();

@@ -1,7 +1,7 @@
 /**
  * Calls webhooks: external servers for admission, version conversion, authentication or authorization.
  *
- * <p>Start at {@link dev.keelson.orchestrator.webhook.Caller} for those that API objects configure, and at
+ * <p>Start at {@link dev.keelson.orchestrator.webhook.WebhookCaller} for those that API objects configure, and at
  * {@link dev.keelson.orchestrator.webhook.HttpEndpoint} for those in files. Calls block the caller's thread; the only
  * state is thread-safe caches.
  *

@@ -28,7 +28,7 @@ final class PodSymptoms {
     var created = pod.metadata().creationTimestampText();
     if (pod.isDeleting()) {
       return Optional.of(Symptom.failing("Terminating", "Its node or a finalizer has not finished the deletion.")
-          .after(pod.metadata().deletionTimestampText(), GRACE));
+          .failingAfter(pod.metadata().deletionTimestampText(), GRACE));
     }
     return switch (status.phase()) {
       case SUCCEEDED -> Optional.empty();
@@ -41,13 +41,13 @@ final class PodSymptoms {
           .or(() -> ofContainers(status))
           .or(() -> Optional.of(Symptom.failing("Pending", pod.spec().nodeName().isEmpty()
               ? "No scheduler has assigned it to a node." : "Its containers have not started.")
-              .after(created, GRACE)));
+              .failingAfter(created, GRACE)));
     };
   }
 
   private static Symptom notReady(PodCondition condition) {
     return Symptom.failing("NotReady", condition.message())
-        .after(condition.lastTransitionTimeText(), GRACE);
+        .failingAfter(condition.lastTransitionTimeText(), GRACE);
   }
 
   private static Symptom unscheduled(PodCondition condition) {
@@ -61,11 +61,11 @@ final class PodSymptoms {
     var status = pod.status();
     return containers(status).filter(each -> each.state().terminated().exitCode() != 0).findFirst()
         .filter(_ -> !status.hasReason())
-        .map(each -> Symptom.failing("Failed", exit(each, each.state().terminated()))
-            .until(each.state().terminated().finishedAtText(), Symptom.FAILURE_SHOWN))
-        .orElseGet(() -> Symptom.failed(status.reason(), status.message()).until(
+        .map(each -> Symptom.failing("Failed", exitMessage(each, each.state().terminated()))
+            .expiringAfter(each.state().terminated().finishedAtText(), Symptom.FAILURE_RETENTION))
+        .orElseGet(() -> Symptom.failed(status.reason(), status.message()).expiringAfter(
             status.hasConditions() ? lastTransition(status) : pod.metadata().creationTimestampText(),
-            Symptom.FAILURE_SHOWN));
+            Symptom.FAILURE_RETENTION));
   }
 
   private static String lastTransition(PodStatus status) {
@@ -86,7 +86,7 @@ final class PodSymptoms {
     var last = container.lastState().terminated();
     var waiting = state.waiting().reason();
     if (waiting.equals(CRASH_LOOP) && last.isPresent()) {
-      return Optional.of(Symptom.failing(CRASH_LOOP, exit(container, last)));
+      return Optional.of(Symptom.failing(CRASH_LOOP, exitMessage(container, last)));
     }
     if (!STARTING.contains(waiting)) {
       return Optional.of(Symptom.failing(waiting, state.waiting().message()));
@@ -96,15 +96,15 @@ final class PodSymptoms {
 
   private static Optional<Symptom> justRestarted(ContainerStatus container) {
     return keepsCrashing(container, container.lastState().terminated())
-        .map(symptom -> symptom.until(container.state().running().startedAtText(), STABLE_AFTER));
+        .map(symptom -> symptom.expiringAfter(container.state().running().startedAtText(), STABLE_AFTER));
   }
 
   private static Optional<Symptom> keepsCrashing(ContainerStatus container, ContainerStateTerminated terminated) {
     return container.restartCount() >= CRASH_LOOP_RESTARTS && terminated.exitCode() != 0
-        ? Optional.of(Symptom.failing(CRASH_LOOP, exit(container, terminated))) : Optional.empty();
+        ? Optional.of(Symptom.failing(CRASH_LOOP, exitMessage(container, terminated))) : Optional.empty();
   }
 
-  private static String exit(ContainerStatus container, ContainerStateTerminated terminated) {
+  private static String exitMessage(ContainerStatus container, ContainerStateTerminated terminated) {
     int restarts = container.restartCount();
     return "Container " + container.name()
         + (terminated.reason().equals("OOMKilled")

@@ -7,7 +7,7 @@ import java.time.format.DateTimeParseException;
 /** Why one version of an object is not ready. It holds deadlines, not a state, so it can be cached. */
 record Symptom(String reason, String message, Instant failsAt, Instant expiresAt) {
   /** How long a failed Job or pod is reported, since it stays until somebody deletes it. */
-  static final Duration FAILURE_SHOWN = Duration.ofDays(1);
+  static final Duration FAILURE_RETENTION = Duration.ofDays(1);
 
   static Symptom failing(String reason, String message) {
     return new Symptom(reason, message, Instant.MIN, Instant.MAX);
@@ -17,12 +17,12 @@ record Symptom(String reason, String message, Instant failsAt, Instant expiresAt
     return new Symptom(reason, message, Instant.MAX, Instant.MAX);
   }
 
-  Symptom after(String time, Duration grace) {
+  Symptom failingAfter(String time, Duration grace) {
     return new Symptom(reason, message, instant(time).plus(grace), expiresAt);
   }
 
-  Symptom until(String time, Duration shown) {
-    return new Symptom(reason, message, failsAt, instant(time).plus(shown));
+  Symptom expiringAfter(String time, Duration retention) {
+    return new Symptom(reason, message, failsAt, instant(time).plus(retention));
   }
 
   /** Returns a failure with the reason and message of a condition or status; the reason defaults to "Failed". */

@@ -20,7 +20,7 @@ enum Workload {
   JOB("batch", "jobs", "Job"),
   POD("", "pods", "Pod");
 
-  private static final Duration FIRST_POD_WITHIN = Duration.ofMinutes(2);
+  private static final Duration FIRST_POD_TIMEOUT = Duration.ofMinutes(2);
 
   final String group;
   final String plural;
@@ -46,7 +46,8 @@ enum Workload {
         yield replicas(set, status.desiredNumberScheduled(), status.currentNumberScheduled(), status.numberReady());
       }
       case JOB -> Job.of(object).status().condition("Failed").filter(AnyCondition::isTrue).map(cause ->
-          Symptom.failed(cause.reason(), cause.message()).until(cause.lastTransitionTimeText(), Symptom.FAILURE_SHOWN));
+          Symptom.failed(cause.reason(), cause.message())
+          .expiringAfter(cause.lastTransitionTimeText(), Symptom.FAILURE_RETENTION));
       case POD -> PodSymptoms.of(Pod.of(object));
     };
   }
@@ -75,7 +76,7 @@ enum Workload {
     }
     return Optional.of(created == 0
         ? Symptom.failing("NoPods", "It has no pods; see its events.")
-            .after(object.metadata().creationTimestampText(), FIRST_POD_WITHIN)
+            .failingAfter(object.metadata().creationTimestampText(), FIRST_POD_TIMEOUT)
         : Symptom.progressing("NotReady", ready + " of " + desired + (desired == 1 ? " pod is" : " pods are")
             + " ready."));
   }

@@ -2,7 +2,7 @@
  * Reports which workloads are failing or not ready, and why, for the console's overview. No field selector finds a
  * crash-looping pod, so a client would have to download all pods.
  *
- * <p>Start at {@link dev.keelson.orchestrator.workload.WorkloadsPage}. It remembers its diagnosis of each cached
+ * <p>Start at {@link dev.keelson.orchestrator.workload.WorkloadsHandler}. It remembers its diagnosis of each cached
  * object, under a lock. Everything runs on the request's thread.
  *
  * <p>Must not know: the store, controllers, the scheduler.

@@ -52,7 +52,7 @@ public final class FakeLookup implements Lookup {
   }
 
   @Override
-  public synchronized void change(
+  public synchronized void updateStatus(
       String group, String plural, String namespace, String name, UnaryOperator<ObjectNode> change) {
     var stored = find(group, plural, namespace, name).orElseThrow(() -> Refusals.notFound(group, plural, name));
     // As if another had come first.

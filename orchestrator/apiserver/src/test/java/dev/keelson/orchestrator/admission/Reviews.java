@@ -15,7 +15,7 @@ import java.util.Optional;
 public final class Reviews {
   public static final User ADMIN = new User("admin", "", List.of("system:masters"), Map.of());
 
-  private static final Registry REGISTRY = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL);
+  private static final Registry REGISTRY = Registry.builtIn(Schema.load(), RuntimeConfig.DEFAULT);
 
   private final String version;
   private final String plural;

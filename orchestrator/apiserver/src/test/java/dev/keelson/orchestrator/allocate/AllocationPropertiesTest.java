@@ -46,7 +46,7 @@ class AllocationPropertiesTest {
     }
     ledger.fails(() -> false);
     var repair = servers.getFirst().repair();
-    for (int round = 0; round < Limits.LEAK_SIGHTINGS; round++) {
+    for (int round = 0; round < Limits.LEAK_ROUNDS; round++) {
       repair.run(() -> Service.TYPE.views(List.copyOf(stored.values())));
     }
     assertNothingIsLeftOver();
@@ -62,7 +62,7 @@ class AllocationPropertiesTest {
       threads.add(Thread.ofVirtual().start(() -> {
         for (int n = 0; n < 6; n++) {
           var service = service("s" + number + "-" + n);
-          server.create(Service.of(service), false).keep();
+          server.create(Service.of(service), false).commit();
           synchronized (results) {
             results.add(service);
           }
@@ -88,10 +88,10 @@ class AllocationPropertiesTest {
       var service = service("s" + step);
       var allocation = server.create(Service.of(service), false);
       if (random.nextInt(4) == 0) {
-        allocation.giveBack();
+        allocation.rollBack();
       } else {
         stored.put("s" + step, service);
-        allocation.keep();
+        allocation.commit();
       }
     } catch (Refusal | FakeLedger.TransientException expected) {
       assertNothingIsShared();

@@ -38,14 +38,14 @@ class DualStackTest {
   private ObjectNode create(String spec) {
     var service = service(spec);
     CarryOver.normalize(Service.of(service));
-    allocator.create(Service.of(service), false).keep();
+    allocator.create(Service.of(service), false).commit();
     return service;
   }
 
   private ObjectNode update(ObjectNode stored, String spec) {
     var service = service(spec);
     CarryOver.complete(Service.of(service), Service.of(stored));
-    allocator.update(Service.of(service), Service.of(stored), false).keep();
+    allocator.update(Service.of(service), Service.of(stored), false).commit();
     return service;
   }
 
@@ -107,7 +107,7 @@ class DualStackTest {
   void a_repair_knows_both() {
     var both = create("{'ipFamilyPolicy':'PreferDualStack'}");
     var repair = allocator.repair();
-    for (int round = 0; round < Limits.LEAK_SIGHTINGS; round++) {
+    for (int round = 0; round < Limits.LEAK_ROUNDS; round++) {
       assertEquals(new Repair.Repaired(0, 0, 0), repair.run(() -> Service.TYPE.views(List.of(both))));
     }
     both.path("spec").path("clusterIPs").forEach(address ->

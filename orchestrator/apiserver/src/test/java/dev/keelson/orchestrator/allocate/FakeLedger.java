@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /** A ledger in memory, that may fail before or after it did what it was told. Safe for many threads. */
-final class FakeLedger implements Ledger {
+final class FakeLedger implements AllocationStore {
   private final TreeMap<String, ObjectNode> objects = new TreeMap<>();
   private BooleanSupplier fault = () -> false;
   private int revision;

@@ -50,14 +50,14 @@ class ServiceAllocatorTest {
   private ObjectNode create(String name, String spec) {
     var service = service(name, spec);
     CarryOver.normalize(Service.of(service));
-    allocator.create(Service.of(service), false).keep();
+    allocator.create(Service.of(service), false).commit();
     return service;
   }
 
   private ObjectNode update(ObjectNode stored, String spec) {
     var service = service(stored.path("metadata").path("name").asText(), spec);
     CarryOver.complete(Service.of(service), Service.of(stored));
-    allocator.update(Service.of(service), Service.of(stored), false).keep();
+    allocator.update(Service.of(service), Service.of(stored), false).commit();
     return service;
   }
 
@@ -240,7 +240,7 @@ class ServiceAllocatorTest {
     var stored = create("web", "{'type':'NodePort','ports':[{'port':80,'nodePort':30080}]}");
     var service = service("web", "{'type':'NodePort','ports':[{'port':80,'nodePort':30081}]}");
     CarryOver.complete(Service.of(service), Service.of(stored));
-    allocator.update(Service.of(service), Service.of(stored), false).giveBack();
+    allocator.update(Service.of(service), Service.of(stored), false).rollBack();
     assertTrue(refusal("{'type':'NodePort','ports':[{'port':80,'nodePort':30080}]}").contains("already allocated"));
     create("other", "{'type':'NodePort','ports':[{'port':80,'nodePort':30081}]}");
   }
@@ -248,7 +248,7 @@ class ServiceAllocatorTest {
   @Test
   void a_dry_run_takes_nothing() {
     var service = service("web", "{'type':'NodePort','ports':[{'port':80}]}");
-    allocator.create(Service.of(service), true).keep();
+    allocator.create(Service.of(service), true).commit();
     assertEquals("10.96.0.0", service.path("spec").path("clusterIP").asText());
     assertTrue(service.path("spec").path("ports").get(0).path("nodePort").asInt() > 30000);
     assertEquals(0, ledger.size());
@@ -269,7 +269,7 @@ class ServiceAllocatorTest {
     var addresses = new HashSet<String>();
     for (int i = 0; i < 14; i++) {
       var service = service("s" + i, "{'ports':[{'port':80}]}");
-      small.create(Service.of(service), false).keep();
+      small.create(Service.of(service), false).commit();
       addresses.add(service.path("spec").path("clusterIP").asText());
     }
     assertEquals(14, addresses.size());

@@ -25,7 +25,7 @@ class ServiceRangesTest {
   private final List<ObjectNode> cached = new ArrayList<>();
   private final List<ObjectNode> stored = new ArrayList<>();
   private final ServiceAllocator allocator = allocator(ServiceRanges.of(FLAG)
-        .and(() -> ServiceCIDR.TYPE.views(cached), () -> ServiceCIDR.TYPE.views(stored)));
+        .withServiceCidrs(() -> ServiceCIDR.TYPE.views(cached), () -> ServiceCIDR.TYPE.views(stored)));
 
   private ServiceAllocator allocator(ServiceRanges ranges) {
     return new ServiceAllocator(ledger, ranges, "30000-30009", new SplittableRandom(1),
@@ -46,7 +46,7 @@ class ServiceRangesTest {
     var service = service(address);
     CarryOver.normalize(Service.of(service));
     try {
-      server.create(Service.of(service), false).keep();
+      server.create(Service.of(service), false).commit();
       return service.at("/spec/clusterIP").asText();
     } catch (Refusal refusal) {
       return refusal.text().replaceFirst(".*: ", "");
@@ -91,7 +91,7 @@ class ServiceRangesTest {
     add("{metadata: {name: kubernetes, deletionTimestamp: '2026-01-01T00:00:00Z'}}");
     add("{metadata: {name: huge}, spec: {cidrs: ['fd00:7::/64']}}");
     var six = allocator(ServiceRanges.of("fd00:96::/112")
-        .and(() -> ServiceCIDR.TYPE.views(cached), () -> ServiceCIDR.TYPE.views(stored)));
+        .withServiceCidrs(() -> ServiceCIDR.TYPE.views(cached), () -> ServiceCIDR.TYPE.views(stored)));
     assertTrue(create(six, "").startsWith("fd00:7::"));
     assertEquals("fd00:7::1:2:3:4", create(six, "fd00:7::1:2:3:4"));
   }

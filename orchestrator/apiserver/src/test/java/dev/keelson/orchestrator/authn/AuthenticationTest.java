@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.base.TextFile;
-import dev.keelson.orchestrator.pki.CertificateForm;
+import dev.keelson.orchestrator.pki.CertificateSpec;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.Issuer;
@@ -36,7 +36,7 @@ class AuthenticationTest {
   private static final Instant NOW = Instant.parse("2026-11-21T12:00:00Z");
   private static final Issuer ISSUER = new Issuer(InstantSource.fixed(NOW), new SecureRandom());
   private static final FrontProxyUsers NO_PROXY =
-      new FrontProxyUsers(new ClientCertificates(List.of(), InstantSource.system()), ProxyHeaders.USUAL);
+      new FrontProxyUsers(new ClientCertificates(List.of(), InstantSource.system()), ProxyHeaders.DEFAULT);
 
   @TempDir private static Path directory;
   private static ClusterKeys ours;
@@ -80,7 +80,7 @@ class AuthenticationTest {
     var mia = client(ours, "mia", List.of(), Duration.ofHours(1)).certificate();
     var time = new Instant[] {NOW};
     var authentication = new Authentication(NO_PROXY, new ClientCertificates(ours.clientAuthorities(), () -> time[0]),
-        new Tokens(List.of()), List.of("api"), _ -> true);
+        new TokenChain(List.of()), List.of("api"), _ -> true);
     assertEquals("mia", authentication.authenticate(FakeCall.with().showing(mia)).name());
     time[0] = NOW.plus(Duration.ofMinutes(61));
     assertThrows(Refusal.class, () -> authentication.authenticate(FakeCall.with().showing(mia)));
@@ -140,25 +140,25 @@ class AuthenticationTest {
     var api = List.of("api");
     var tokens = assertDoesNotThrow(() -> StaticTokens.parse(new TextFile("tokens", "t,u,1"), api, _ -> { }));
     return new Authentication(NO_PROXY, new ClientCertificates(ours.clientAuthorities(), InstantSource.fixed(now)),
-        new Tokens(List.of(tokens)), api, _ -> anonymous);
+        new TokenChain(List.of(tokens)), api, _ -> anonymous);
   }
 
   private static Identity client(ClusterKeys by, String name, List<String> groups, Duration lifetime) {
-    return ISSUER.identity(by.signer().orElseThrow(), CertificateForm.client(name, groups, lifetime));
+    return ISSUER.issue(by.signer().orElseThrow(), CertificateSpec.client(name, groups, lifetime));
   }
 
   @Test
   void a_front_proxy_names_users_and_nobody_else_does() {
     var proxies = new ClientCertificates(theirs.clientAuthorities(), InstantSource.fixed(NOW));
-    var authentication = new Authentication(new FrontProxyUsers(proxies, ProxyHeaders.USUAL),
-        new ClientCertificates(ours.clientAuthorities(), InstantSource.fixed(NOW)), new Tokens(List.of()),
+    var authentication = new Authentication(new FrontProxyUsers(proxies, ProxyHeaders.DEFAULT),
+        new ClientCertificates(ours.clientAuthorities(), InstantSource.fixed(NOW)), new TokenChain(List.of()),
         List.of("api"), _ -> true);
     var headers = new String[] {"X-Remote-User", "jane", "X-Remote-Group", "dev", "X-Remote-Group", "ops",
         "X-Remote-Extra-Acme.com%2Fproject", "x"};
     var proxy = client(theirs, "front-proxy-client", List.of(), Duration.ofHours(1)).certificate();
     assertEquals(new User("jane", "", List.of("dev", "ops", "system:authenticated"),
         Map.of("acme.com/project", List.of("x"))), authentication.authenticate(FakeCall.with(headers).showing(proxy)));
-    var usual = ProxyHeaders.USUAL;
+    var usual = ProxyHeaders.DEFAULT;
     var withUid = new FrontProxyUsers(proxies, new ProxyHeaders(usual.proxies(), usual.users(),
         List.of(ProxyHeaders.UID), usual.groups(), usual.extraPrefixes()));
     var identified = FakeCall.with("X-Remote-User", "jane", "X-Remote-Uid", "7").showing(proxy);

@@ -79,7 +79,7 @@ class OtherTokensTest {
     var issuer = new TokenIssuer("i", API, KEYS.getPrivate(), KEYS.getPublic(), CLOCK, () -> "id");
     var token = issuer.issueForSecret(new ServiceAccount("ci", "builder"), "sa-uid", "builder-token-x7");
     var used = new ArrayList<ObjectNode>();
-    var tokens = new SecretTokens(List.of(KEYS.getPublic()), API, objects, CLOCK, each -> used.add(each.tree()));
+    var tokens = new LegacyTokens(List.of(KEYS.getPublic()), API, objects, CLOCK, each -> used.add(each.tree()));
     assertThrows(BadCredentials.class, () -> tokens.authenticate(token, API));
     objects.put("serviceaccounts", "ci", "builder", "sa-uid");
     objects.putSecret("ci", "builder-token-x7", "kubernetes.io/service-account-token", "token", token);
@@ -97,7 +97,7 @@ class OtherTokensTest {
     var issuer = new TokenIssuer("i", API, KEYS.getPrivate(), KEYS.getPublic(), CLOCK, () -> "id");
     var token = issuer.issueForSecret(new ServiceAccount("ci", "builder"), "sa-uid", "old");
     var used = new ArrayList<ObjectNode>();
-    var tokens = new SecretTokens(List.of(KEYS.getPublic()), API, objects, CLOCK, each -> used.add(each.tree()));
+    var tokens = new LegacyTokens(List.of(KEYS.getPublic()), API, objects, CLOCK, each -> used.add(each.tree()));
     objects.put("serviceaccounts", "ci", "builder", "sa-uid");
     objects.putSecret("ci", "old", "kubernetes.io/service-account-token", "token", token);
     var secret = objects.find("secrets", "ci", "old").orElseThrow();
@@ -112,7 +112,7 @@ class OtherTokensTest {
       throw new BadCredentials("never");
     };
     var file = tokenFile("t,u,1");
-    var tokens = new Tokens(List.of(never, file));
+    var tokens = new TokenChain(List.of(never, file));
     assertEquals(List.of("system:authenticated"), user(tokens, "t").orElseThrow().groups());
     assertThrows(BadCredentials.class, () -> tokens.authenticate("x", API));
     assertTrue(tokens.authenticate("t".repeat(20_000), API).isEmpty());

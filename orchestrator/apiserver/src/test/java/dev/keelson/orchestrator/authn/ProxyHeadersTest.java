@@ -15,18 +15,18 @@ final class ProxyHeadersTest {
   @Test
   void clients_cannot_say_who_they_are_whatever_the_headers_are_called() {
     for (var name : List.of("x-person", "X-TEAM", "x-about-scopes", "X-Remote-User", "x-remote-uid")) {
-      assertTrue(OTHERS.include(name), name);
+      assertTrue(OTHERS.isIdentityHeader(name), name);
     }
-    assertFalse(OTHERS.include("x-personal"));
-    assertTrue(OTHERS.include("x-id"));
-    assertFalse(ProxyHeaders.USUAL.include("x-person"));
+    assertFalse(OTHERS.isIdentityHeader("x-personal"));
+    assertTrue(OTHERS.isIdentityHeader("x-id"));
+    assertFalse(ProxyHeaders.DEFAULT.isIdentityHeader("x-person"));
   }
 
   @Test
   void one_more_proxy_is_believed_unless_all_are() {
-    assertEquals(List.of("gate", "front-proxy-client"), OTHERS.and("front-proxy-client").proxies());
-    assertEquals(OTHERS, OTHERS.and("gate"));
+    assertEquals(List.of("gate", "front-proxy-client"), OTHERS.withProxy("front-proxy-client").proxies());
+    assertEquals(OTHERS, OTHERS.withProxy("gate"));
     var any = new ProxyHeaders(List.of(), OTHERS.users(), OTHERS.uids(), OTHERS.groups(), OTHERS.extraPrefixes());
-    assertEquals(any, any.and("gate"));
+    assertEquals(any, any.withProxy("gate"));
   }
 }

@@ -14,8 +14,8 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
 import dev.keelson.orchestrator.authn.TokenAuthenticator.TokenUser;
-import dev.keelson.orchestrator.authn.TokenIssuer.Bound;
-import dev.keelson.orchestrator.authn.TokenIssuer.Order;
+import dev.keelson.orchestrator.authn.TokenIssuer.BoundObjectRef;
+import dev.keelson.orchestrator.authn.TokenIssuer.TokenSpec;
 import dev.keelson.orchestrator.user.BadCredentials;
 import dev.keelson.orchestrator.user.Names.ServiceAccount;
 import dev.keelson.orchestrator.user.User;
@@ -66,7 +66,7 @@ class ServiceAccountTokensTest {
   @Test
   void a_pods_token_tells_of_the_pod_and_its_node() {
     var token = issuer("RSA").issue(order(Duration.ofHours(1),
-        new Bound("Node", "n1", "node-uid"), new Bound("Pod", "job", "pod-uid"))).token();
+        new BoundObjectRef("Node", "n1", "node-uid"), new BoundObjectRef("Pod", "job", "pod-uid"))).token();
     assertEquals(
         Map.of("authentication.kubernetes.io/credential-id", List.of("JTI=id-1"),
             "authentication.kubernetes.io/pod-name", List.of("job"),
@@ -81,7 +81,7 @@ class ServiceAccountTokensTest {
       "serviceaccounts,ci,builder", "pods,ci,job", "secrets,ci,s"})
   void it_dies_with_what_it_is_bound_to(String resource, String namespace, String name) {
     var token = issuer("RSA").issue(order(Duration.ofHours(1),
-        new Bound("Pod", "job", "pod-uid"), new Bound("Secret", "s", "secret-uid"))).token();
+        new BoundObjectRef("Pod", "job", "pod-uid"), new BoundObjectRef("Secret", "s", "secret-uid"))).token();
     objects.markDeleted(resource, namespace, name, NOW.minusSeconds(30).toString());
     assertTrue(check(token).isPresent(), "within the leeway");
     objects.markDeleted(resource, namespace, name, NOW.minusSeconds(61).toString());
@@ -107,7 +107,7 @@ class ServiceAccountTokensTest {
 
   @Test
   void it_is_for_its_audiences_only() {
-    var order = new Order(BUILDER, "sa-uid", List.of("vault", "api"), Duration.ofHours(1), List.of());
+    var order = new TokenSpec(BUILDER, "sa-uid", List.of("vault", "api"), Duration.ofHours(1), List.of());
     var token = issuer("RSA").issue(order).token();
     assertThrows(BadCredentials.class, () -> check(token));
     assertEquals(List.of("api"), tokens().authenticate(token, List.of("other", "api")).orElseThrow().audiences());
@@ -115,7 +115,7 @@ class ServiceAccountTokensTest {
 
   @Test
   void clients_that_never_read_their_token_again_are_given_a_year() throws Exception {
-    var issued = issuer("RSA").issue(order(Duration.ofSeconds(3607), new Bound("Pod", "job", "pod-uid")));
+    var issued = issuer("RSA").issue(order(Duration.ofSeconds(3607), new BoundObjectRef("Pod", "job", "pod-uid")));
     assertEquals(NOW.plusSeconds(3607), issued.expiration());
     var claims = SignedJWT.parse(issued.token()).getJWTClaimsSet();
     assertEquals(NOW.plus(Duration.ofDays(365)), claims.getExpirationTime().toInstant());
@@ -217,8 +217,8 @@ class ServiceAccountTokensTest {
         List.of(RSA.getPublic(), EC.getPublic()), API, objects, InstantSource.fixed(NOW));
   }
 
-  private static Order order(Duration lifetime, Bound... bounds) {
-    return new Order(BUILDER, "sa-uid", List.of(), lifetime, List.of(bounds));
+  private static TokenSpec order(Duration lifetime, BoundObjectRef... bounds) {
+    return new TokenSpec(BUILDER, "sa-uid", List.of(), lifetime, List.of(bounds));
   }
 
   private static TokenIssuer issuer(String algorithm) {

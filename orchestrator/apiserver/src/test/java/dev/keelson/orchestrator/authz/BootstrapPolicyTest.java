@@ -85,9 +85,9 @@ class BootstrapPolicyTest {
     var view = aggregated("view", roles);
     var edit = aggregated("edit", roles);
     var admin = aggregated("admin", roles);
-    assertTrue(Coverage.missing(Rule.all(ClusterRole.of(edit)), Rule.all(ClusterRole.of(view))).isEmpty());
-    assertTrue(Coverage.missing(Rule.all(ClusterRole.of(admin)), Rule.all(ClusterRole.of(edit))).isEmpty());
-    assertEquals(List.of(), Rule.all(ClusterRole.of(
+    assertTrue(Coverage.missing(Rule.allOf(ClusterRole.of(edit)), Rule.allOf(ClusterRole.of(view))).isEmpty());
+    assertTrue(Coverage.missing(Rule.allOf(ClusterRole.of(admin)), Rule.allOf(ClusterRole.of(edit))).isEmpty());
+    assertEquals(List.of(), Rule.allOf(ClusterRole.of(
         view)).stream().filter(rule -> rule.resources().contains("secrets")).toList());
   }
 
@@ -120,7 +120,7 @@ class BootstrapPolicyTest {
         "{APIGroups:[\"\"], Resources:[\"pods\"], Verbs:[\"get\"]}",
         "{APIGroups:[\"\"], Resources:[\"nodes\"], Verbs:[\"delete\"]}",
         "{APIGroups:[\"\"], Resources:[\"pods\"], Verbs:[\"list\"]}",
-        "{NonResourceURLs:[\"/x\"], Verbs:[\"get\"]}"), Rule.all(ClusterRole.of(
+        "{NonResourceURLs:[\"/x\"], Verbs:[\"get\"]}"), Rule.allOf(ClusterRole.of(
             written)).stream().map(Rule::text).toList());
     assertEquals("{\"mine\":\"yes\",\"kubernetes.io/bootstrapping\":\"rbac-defaults\"}",
         written.path("metadata").path("labels").toString());

@@ -159,7 +159,7 @@ class RbacAuthorizerTest {
             .filter(role -> RoleRef.of(RoleBinding.of(binding.object().tree())).equals(new RoleRef(role.kind(),
                 role.object().tree().path("metadata").path("namespace").asText(),
                 role.object().tree().path("metadata").path("name").asText())))
-            .forEach(role -> rules.addAll(Rule.all(ClusterRole.of(role.object().tree()))));
+            .forEach(role -> rules.addAll(Rule.allOf(ClusterRole.of(role.object().tree()))));
       }
     }
     return rules.stream().anyMatch(rule -> rule.allows(wanted));

@@ -100,7 +100,7 @@ class BootstrapTest {
     }
   }
 
-  private static final class Attendance implements Presence {
+  private static final class Attendance implements ServerRegistry {
     private final Set<String> present = new TreeSet<>();
 
     @Override
@@ -114,7 +114,7 @@ class BootstrapTest {
     }
 
     @Override
-    public Set<String> present() {
+    public Set<String> liveAddresses() {
       return Set.copyOf(present);
     }
   }
@@ -129,7 +129,7 @@ class BootstrapTest {
 
   @Test
   void objects_are_created_after_those_that_they_refer_to() {
-    new FirstObjects(shelf, "10.96.0.1", 6443).ensure();
+    new InitialObjects(shelf, "10.96.0.1", 6443).ensure();
     var resources = shelf.objects.entrySet().stream()
         .sorted(Comparator.comparing(each -> Integer.valueOf(Shelf.version(each.getValue()))))
         .map(each -> each.getKey().split("/", -1)[1]).toList();
@@ -139,7 +139,7 @@ class BootstrapTest {
 
   @Test
   void the_first_start_makes_all_and_the_next_nothing() {
-    var first = new FirstObjects(shelf, "10.96.0.1", 6443);
+    var first = new InitialObjects(shelf, "10.96.0.1", 6443);
     int made = first.ensure();
     var flows = shelf.objects.keySet().stream().filter(key -> key.startsWith("flowcontrol")).toList();
     assertEquals(21, flows.size(), "13 schemas on 8 levels");
@@ -156,7 +156,7 @@ class BootstrapTest {
   @CsvSource({"global-default, true, 9900", "global-default, false, 77", "catch-all, false, 10000"})
   void a_changed_flow_schema_is_reset_unless_it_is_suggested_and_taken_over(String name, String update, int expected) {
     var group = "flowcontrol.apiserver.k8s.io";
-    var first = new FirstObjects(shelf, "10.96.0.1", 6443);
+    var first = new InitialObjects(shelf, "10.96.0.1", 6443);
     first.ensure();
     var schema = shelf.find(group, "flowschemas", "", name).orElseThrow();
     schema.withObject("/metadata/annotations").put("apf.kubernetes.io/autoupdate-spec", update);
@@ -169,7 +169,7 @@ class BootstrapTest {
 
   @Test
   void the_service_kubernetes_has_the_first_address() {
-    new FirstObjects(shelf, "10.96.0.1", 6443).ensure();
+    new InitialObjects(shelf, "10.96.0.1", 6443).ensure();
     assertEquals("{'type':'ClusterIP','clusterIP':'10.96.0.1','clusterIPs':['10.96.0.1'],'ipFamilies':['IPv4'],"
         + "'ipFamilyPolicy':'SingleStack','internalTrafficPolicy':'Cluster','sessionAffinity':'None',"
         + "'ports':[{'name':'https','port':443,'protocol':'TCP','targetPort':6443}]}", text("", "services", "spec"));
@@ -177,7 +177,7 @@ class BootstrapTest {
 
   @Test
   void a_server_starts_while_the_first_address_is_taken_but_not_without_the_store() {
-    var first = new FirstObjects(shelf, "10.96.0.1", 6443);
+    var first = new InitialObjects(shelf, "10.96.0.1", 6443);
     shelf.ofServices = Optional.of(Refusals.unavailable("no leader"));
     assertThrows(Refusal.class, first::ensureAtStart);
     shelf.ofServices = Optional.of(Refusals.invalid("", "Service", "kubernetes",
@@ -189,7 +189,7 @@ class BootstrapTest {
 
   @Test
   void the_address_of_dns_is_kept_and_left_to_the_nodes() {
-    var first = new FirstObjects(shelf, "10.96.0.1", 6443);
+    var first = new InitialObjects(shelf, "10.96.0.1", 6443);
     assertEquals(1, first.ensureDns("10.96.0.10"));
     assertEquals(0, first.ensureDns("10.96.0.10"));
     var service = shelf.find("", "services", "kube-system", "kube-dns").orElseThrow();
@@ -200,7 +200,7 @@ class BootstrapTest {
 
   @Test
   void a_namespace_gets_an_account_and_the_certificate_once() {
-    var needs = new NamespaceNeeds(shelf, "PEM");
+    var needs = new NamespaceDefaults(shelf, "PEM");
     needs.ensureDefaultAccount("n");
     needs.ensureDefaultAccount("n");
     assertTrue(shelf.find("", "serviceaccounts", "n", "default").isPresent());
@@ -211,9 +211,10 @@ class BootstrapTest {
 
   @Test
   void servers_that_start_at_once_are_all_believed() {
-    var second = new AuthenticationFacts(shelf, "CLIENTS", "SECOND", ProxyHeaders.USUAL);
-    var third = new AuthenticationFacts(new Overtaken(shelf, second::ensure), "CLIENTS", "THIRD", ProxyHeaders.USUAL);
-    new AuthenticationFacts(new Overtaken(shelf, third::ensure), "CLIENTS", "FIRST", ProxyHeaders.USUAL).ensure();
+    var second = new AuthenticationConfigMap(shelf, "CLIENTS", "SECOND", ProxyHeaders.DEFAULT);
+    var third = new AuthenticationConfigMap(new Overtaken(shelf, second::ensure), "CLIENTS", "THIRD",
+        ProxyHeaders.DEFAULT);
+    new AuthenticationConfigMap(new Overtaken(shelf, third::ensure), "CLIENTS", "FIRST", ProxyHeaders.DEFAULT).ensure();
     var facts = shelf.find("", "configmaps", "kube-system", "extension-apiserver-authentication").orElseThrow();
     assertEquals("SECONDTHIRDFIRST", facts.path("data").path("requestheader-client-ca-file").asText());
     assertEquals(3, shelf.version, "what is right is not written again");
@@ -232,8 +233,8 @@ class BootstrapTest {
   void a_used_token_is_labelled_once_a_day(String before, String after) {
     var secret = tokenSecret(before);
     var tracking = new TokenTracking(shelf, on("2026-03-02"));
-    tracking.used(Secret.of(secret));
-    tracking.used(Secret.of(secret));
+    tracking.recordUse(Secret.of(secret));
+    tracking.recordUse(Secret.of(secret));
     assertEquals(after, shelf.find("", "secrets", "ci", "token").orElseThrow()
         .at("/metadata/labels/kubernetes.io~1legacy-token-last-used").asText());
     assertEquals(before.equals(after) ? 1 : 2, shelf.version);
@@ -247,8 +248,8 @@ class BootstrapTest {
       throw new IllegalStateException("denied by a webhook");
     }), on("2026-03-02"));
     var secret = tokenSecret("2026-03-01");
-    tracking.used(Secret.of(secret));
-    tracking.used(Secret.of(secret));
+    tracking.recordUse(Secret.of(secret));
+    tracking.recordUse(Secret.of(secret));
     assertEquals(1, writes.get());
   }
 

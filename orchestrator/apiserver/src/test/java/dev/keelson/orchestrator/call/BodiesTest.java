@@ -3,9 +3,9 @@ package dev.keelson.orchestrator.call;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.keelson.orchestrator.request.Acceptance;
-import dev.keelson.orchestrator.request.Acceptance.Encoding;
-import dev.keelson.orchestrator.request.Acceptance.Form;
+import dev.keelson.orchestrator.request.ResponseFormat;
+import dev.keelson.orchestrator.request.ResponseFormat.Encoding;
+import dev.keelson.orchestrator.request.ResponseFormat.Form;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +18,7 @@ final class BodiesTest {
       "1:30,\"1:30\"", "true,\"true\"", "12,\"12\"", "nginx:1.25,nginx:1.25", "10.0.0.1,10.0.0.1"})
   void what_readers_could_take_for_something_else_is_quoted(String text, String written) {
     var document = JsonNodeFactory.instance.objectNode().put("a", text);
-    var yaml = Bodies.write(document, new Acceptance(Encoding.YAML, Form.WHOLE, false));
+    var yaml = Bodies.write(document, new ResponseFormat(Encoding.YAML, Form.WHOLE, false));
     assertEquals("a: " + written + "\n", new String(yaml, StandardCharsets.UTF_8));
   }
 }

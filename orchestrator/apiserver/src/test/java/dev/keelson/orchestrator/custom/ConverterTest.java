@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.fixture.Yaml;
-import dev.keelson.orchestrator.resource.Custom;
+import dev.keelson.orchestrator.resource.CrdVersion;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceConversion;
 import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionVersion;
-import dev.keelson.orchestrator.webhook.Caller;
-import dev.keelson.orchestrator.webhook.Caller.CallFailed;
+import dev.keelson.orchestrator.webhook.WebhookCaller;
+import dev.keelson.orchestrator.webhook.WebhookCaller.CallFailed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ final class ConverterTest {
   private static final JsonNode WEBHOOK = Yaml.node("{strategy: Webhook, webhook: {clientConfig: {url: u}}}");
 
   /** Doubles the size, and claims another generation for the object. */
-  private static final Caller DOUBLING = (_, review, _) -> {
+  private static final WebhookCaller DOUBLING = (_, review, _) -> {
     var request = review.path("request");
     var answer = Yaml.object("{response: {result: {status: Success}}}");
     var converted = answer.withObjectProperty("response").putArray("convertedObjects");
@@ -42,15 +42,15 @@ final class ConverterTest {
     return Yaml.object("{apiVersion: g/" + version + ", kind: K, metadata: {name: a, uid: u}, size: " + size + "}");
   }
 
-  private static List<ObjectNode> convert(JsonNode conversion, Caller caller, ObjectNode... objects) {
-    var custom = new Custom(CustomResourceDefinitionVersion.of(Yaml.node("{name: v1}")),
+  private static List<ObjectNode> convert(JsonNode conversion, WebhookCaller caller, ObjectNode... objects) {
+    var custom = new CrdVersion(CustomResourceDefinitionVersion.of(Yaml.node("{name: v1}")),
         CustomResourceConversion.of(conversion), "KList", false, Map.of());
     return new Converter(caller, () -> "id").convert(custom, List.of(objects), "g/v2");
   }
 
   @Test
   void without_a_server_only_the_version_changes() {
-    Caller nobody = (_, _, _) -> {
+    WebhookCaller nobody = (_, _, _) -> {
       throw new CallFailed("nobody is to be asked");
     };
     assertEquals(List.of(object("v2", 1)), convert(NAMES_ONLY, nobody, object("v1", 1)));
@@ -66,12 +66,12 @@ final class ConverterTest {
 
   @Test
   void what_cannot_be_converted_is_an_error_and_never_shown_as_it_is() {
-    Caller silent = (_, _, _) -> {
+    WebhookCaller silent = (_, _, _) -> {
       throw new CallFailed("connection refused");
     };
     assertEquals("Internal error occurred: conversion webhook for g/v1, Kind=K failed: connection refused",
         assertThrows(Refusal.class, () -> convert(WEBHOOK, silent, object("v1", 1))).text());
-    Caller stubborn = (_, _, _) -> Yaml.node("{response: {result: {status: Failure, message: no way}}}");
+    WebhookCaller stubborn = (_, _, _) -> Yaml.node("{response: {result: {status: Failure, message: no way}}}");
     assertEquals("Internal error occurred: conversion webhook for g/v1, Kind=K failed: no way",
         assertThrows(Refusal.class, () -> convert(WEBHOOK, stubborn, object("v1", 1))).text());
   }
@@ -86,7 +86,7 @@ final class ConverterTest {
       /response                             | convertedObjects | returned 0 objects, expected 1
       """)
   void a_response_for_another_object_or_request_is_refused(String parent, String field, String error) {
-    Caller confused = (client, review, limit) -> {
+    WebhookCaller confused = (client, review, limit) -> {
       var answer = DOUBLING.call(client, review, limit);
       answer.withObject(parent).put(field, "x");
       return answer;

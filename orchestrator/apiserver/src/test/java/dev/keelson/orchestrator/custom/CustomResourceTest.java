@@ -85,7 +85,7 @@ final class CustomResourceTest {
 
   private static Resource resource(String schema) {
     var settled = Establishment.of(CustomResourceDefinition.of(definition(schema)), List.of(), "2026-01-01T00:00:00Z");
-    return Definition.resources(settled, SCHEMA).getFirst();
+    return CrdResources.resources(settled, SCHEMA).getFirst();
   }
 
   private static Decoded read(String spec) {
@@ -230,7 +230,7 @@ final class CustomResourceTest {
   void names_belong_to_who_came_first() {
     var now = "2026-01-01T00:00:00Z";
     var first = Establishment.of(CustomResourceDefinition.of(definition(SPEC)), List.of(), now);
-    assertTrue(Definition.isEstablished(first));
+    assertTrue(CrdResources.isEstablished(first));
     var second = definition(SPEC);
     second.withObjectProperty("metadata").put("name", "items.example.com");
     second.withObjectProperty("spec").withObjectProperty("names").put("plural", "items").put("singular", "item");
@@ -238,7 +238,7 @@ final class CustomResourceTest {
     assertEquals("ListKindConflict",
         refused.json().path("status").path("conditions").path(0).path("reason").asText());
     assertEquals("False", refused.json().path("status").path("conditions").path(1).path("status").asText());
-    assertTrue(Definition.isEstablished(Establishment.of(refused, List.of(), now)), "once the names are free");
+    assertTrue(CrdResources.isEstablished(Establishment.of(refused, List.of(), now)), "once the names are free");
   }
 
   @Test

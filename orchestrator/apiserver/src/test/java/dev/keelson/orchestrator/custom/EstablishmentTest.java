@@ -46,8 +46,8 @@ final class EstablishmentTest {
     assertEquals("False InvalidCABundle: The conversion webhook CABundle is invalid",
         condition(waiting, "Established"));
     var established = Establishment.of(withBundle(waiting, "-----BEGIN CERTIFICATE-----"), List.of(), NOW);
-    assertTrue(Definition.isEstablished(established));
-    assertTrue(Definition.isEstablished(Establishment.of(withBundle(established, "\n"), List.of(), NOW)));
+    assertTrue(CrdResources.isEstablished(established));
+    assertTrue(CrdResources.isEstablished(Establishment.of(withBundle(established, "\n"), List.of(), NOW)));
   }
 
   private static CustomResourceDefinition withBundle(CustomResourceDefinition definition, String bundle) {

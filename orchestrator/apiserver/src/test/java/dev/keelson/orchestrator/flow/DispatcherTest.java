@@ -49,11 +49,11 @@ final class DispatcherTest {
   }
 
   private String metrics() {
-    return new String(new Registry(reports.families()).page(), StandardCharsets.UTF_8);
+    return new String(new Registry(reports.families()).render(), StandardCharsets.UTF_8);
   }
 
   private String page(String name) {
-    return Objects.requireNonNull(reports.pages().get("/debug/api_priority_and_fairness/" + name)).get();
+    return Objects.requireNonNull(reports.debugEndpoints().get("/debug/api_priority_and_fairness/" + name)).get();
   }
 
   @Test

@@ -50,20 +50,20 @@ final class FlowSchemasTest {
   void the_lowest_precedence_that_takes_a_request_wins(String user, String verb, String namespace, String schema) {
     var target = new Target(new GroupVersion("coordination.k8s.io", "v1"), namespace, "leases", "l", "", "");
     assertEquals(new Flow(schema, "level", "", schema, "l1"),
-        schemas.of(user(user), new RequestInfo(verb, "/apis", Optional.of(target))));
+        schemas.classify(user(user), new RequestInfo(verb, "/apis", Optional.of(target))));
   }
 
   @ParameterizedTest
   @CsvSource({"/livez, probes", "/readyz/ping, probes", "/readyz, all", "/metrics, all"})
   void other_paths_have_rules_of_their_own(String path, String schema) {
-    assertEquals(schema, schemas.of(user("u"), new RequestInfo("get", path, Optional.empty())).schema());
+    assertEquals(schema, schemas.classify(user("u"), new RequestInfo("get", path, Optional.empty())).schema());
   }
 
   @Test
   void a_schema_without_its_level_is_skipped() {
     var request = new RequestInfo("get", "/livez", Optional.empty());
     schemas.removeLevel(PriorityLevelConfiguration.of(Yaml.object("{metadata: {name: level}}")));
-    assertEquals("catch-all", schemas.of(user("u"), request).level());
+    assertEquals("catch-all", schemas.classify(user("u"), request).level());
   }
 
   @ParameterizedTest
@@ -75,7 +75,7 @@ final class FlowSchemasTest {
         + " resourceRules: [{verbs: ['*'], apiGroups: ['*'], resources: ['*'], namespaces: ['*']}]}]}}")));
     var target = new Target(new GroupVersion("", "v1"), "shop", "pods", "", "", "");
     assertEquals(distinguisher,
-        schemas.of(user("u"), new RequestInfo("list", "/api", Optional.of(target))).distinguisher());
+        schemas.classify(user("u"), new RequestInfo("list", "/api", Optional.of(target))).distinguisher());
   }
 
   @Test
@@ -84,7 +84,7 @@ final class FlowSchemasTest {
     put("exempt", 1, "[{kind: User, user: {name: admin}}]", everything);
     put("a-trap", 1, "[{kind: User, user: {name: admin}}]", everything);
     schemas.remove(FlowSchema.of(Yaml.object("{metadata: {name: exempt}}")));
-    assertEquals("exempt", schemas.of(user("admin"), new RequestInfo("get", "/", Optional.empty())).schema());
+    assertEquals("exempt", schemas.classify(user("admin"), new RequestInfo("get", "/", Optional.empty())).schema());
   }
 
   private static User user(String name) {

@@ -73,22 +73,24 @@ final class PacerTest {
   void health_checks_are_not_paced_and_get_nobody_paced() {
     becomeBusy();
     pacer.enter(healthCheck("balancer"), 0).close();
-    pacer.note(healthCheck(NODE));
+    pacer.recordUnpaced(healthCheck(NODE));
     assertEquals(List.of(), pacer.pacedClients());
     becomePaced();
     assertEquals(1, count("admitted", flood("get")));
     assertEquals("admitted", state(pacer.enter(healthCheck("flood"), 0)));
   }
 
-  private Work healthCheck(String user) {
+  private FlowRequest healthCheck(String user) {
     var work = Tickets.work(time, "level", user, "get", 0);
-    return new Work(work.flow(), work.user(), new RequestInfo("get", "/readyz", Optional.empty()), 0, work.deadline());
+    return new FlowRequest(work.flow(), work.user(), new RequestInfo("get", "/readyz", Optional.empty()), 0,
+        work.deadline());
   }
 
   @Test
   void a_request_that_need_not_wait_starts_however_short_its_timeout() {
     var work = Tickets.work(time, "level", "hurried", "get", 0);
-    assertEquals("admitted", state(pacer.enter(new Work(work.flow(), work.user(), work.info(), 0, time.nanos()), 0)));
+    assertEquals("admitted",
+        state(pacer.enter(new FlowRequest(work.flow(), work.user(), work.info(), 0, time.nanos()), 0)));
   }
 
   @Test
@@ -98,10 +100,11 @@ final class PacerTest {
     var reads = flood("get");
     reads.getLast().cancel();
     assertEquals("UserName, FlowSchemaName, WaitingRequests\nflood, level, 48\n",
-        Objects.requireNonNull(reports.pages().get("/debug/api_priority_and_fairness/dump_paced_clients")).get());
+        Objects.requireNonNull(reports.debugEndpoints().get("/debug/api_priority_and_fairness/dump_paced_clients"))
+        .get());
     assertEquals(Set.of("keelson_pacing_clients 1", "keelson_pacing_requests_total 1",
         "keelson_pacing_rejected_requests_total 1"),
-        new String(new Registry(reports.families()).page(), StandardCharsets.UTF_8).lines()
+        new String(new Registry(reports.families()).render(), StandardCharsets.UTF_8).lines()
             .filter(line -> line.startsWith("keelson_pacing_")).collect(Collectors.toSet()));
     reads.forEach(Ticket::close);
     time.pass(Pacer.HOLD_NANOS);
@@ -114,7 +117,7 @@ final class PacerTest {
     var reads = flood("get");
     time.pass(1_000);
     reads.getFirst().close();
-    time.pass(1_000L * Pacer.REST_FACTOR - 1);
+    time.pass(1_000L * Pacer.IDLE_FACTOR - 1);
     assertEquals("waiting", state(reads.get(1)));
     time.pass(1);
     assertEquals(2, count("admitted", reads));
@@ -167,14 +170,14 @@ final class PacerTest {
     becomePaced();
     var first = enter("flood", "list", 1 << 20);
     var work = Tickets.work(time, "level", "flood", "get", 0);
-    var hurried = pacer.enter(new Work(work.flow(), work.user(), work.info(), 0, time.nanos() + 1), 0);
+    var hurried = pacer.enter(new FlowRequest(work.flow(), work.user(), work.info(), 0, time.nanos() + 1), 0);
     var rest = many(Pacer.WAITING_MAX, () -> enter("flood", "get", 0));
     assertEquals(1, count("queue-full", rest));
     rest.getFirst().cancel();
     first.close();
     time.pass(0);
     assertEquals("admitted", state(hurried));
-    var late = pacer.enter(new Work(work.flow(), work.user(), work.info(), 0, time.nanos() + 1), 0);
+    var late = pacer.enter(new FlowRequest(work.flow(), work.user(), work.info(), 0, time.nanos() + 1), 0);
     assertEquals(List.of("cancelled", "waiting"), List.of(state(rest.getFirst()), state(late)));
     rest.forEach(Ticket::cancel);
     time.pass(Pacer.HOLD_NANOS);

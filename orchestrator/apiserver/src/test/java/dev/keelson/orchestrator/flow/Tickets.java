@@ -15,9 +15,9 @@ final class Tickets {
   private Tickets() {}
 
   /** May wait for 15 s. The schema has the level's name. */
-  static Work work(FlowClock time, String level, String user, String verb, long bytes) {
+  static FlowRequest work(FlowClock time, String level, String user, String verb, long bytes) {
     var groups = user.startsWith(Names.NODE_PREFIX) ? List.of(Names.NODES) : List.<String>of();
-    return new Work(new Flow(level, level, user, "", ""), new User(user, "", groups, Map.of()),
+    return new FlowRequest(new Flow(level, level, user, "", ""), new User(user, "", groups, Map.of()),
         new RequestInfo(verb, "/path", Optional.empty()), bytes, time.nanos() + Duration.ofSeconds(15).toNanos());
   }
 

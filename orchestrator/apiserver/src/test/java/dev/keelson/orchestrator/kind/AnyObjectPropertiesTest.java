@@ -15,7 +15,7 @@ import dev.keelson.orchestrator.schema.ScalarShape;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.schema.Shape;
 import dev.keelson.orchestrator.schema.StructShape;
-import dev.keelson.orchestrator.table.Tables.Include;
+import dev.keelson.orchestrator.table.TableConverter.Include;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
@@ -41,9 +41,9 @@ final class AnyObjectPropertiesTest {
     var random = new Random(seed);
     for (var kind : SCHEMA.kinds()) {
       var object = object(kind, random);
-      known(kind).fillIn(kind.version(), object);
+      known(kind).applyDefaults(kind.version(), object);
       var again = object.deepCopy();
-      known(kind).fillIn(kind.version(), again);
+      known(kind).applyDefaults(kind.version(), again);
       assertEquals(object, again, kind.kind());
     }
   }
@@ -54,10 +54,10 @@ final class AnyObjectPropertiesTest {
     for (var kind : SCHEMA.kinds()) {
       var object = object(kind, random);
       var old = random.nextBoolean() ? object(kind, random) : object.deepCopy();
-      known(kind).fillIn(kind.version(), object);
-      Rules.of(Release.LATEST).create(known(kind).rules(), !kind.clusterScoped(), object);
-      Rules.of(Release.LATEST).update(known(kind).rules(), object, old);
-      Rules.of(Release.LATEST).status(known(kind).rules(), object, old);
+      known(kind).applyDefaults(kind.version(), object);
+      Rules.of(Release.LATEST).validateCreate(known(kind).rules(), !kind.clusterScoped(), object);
+      Rules.of(Release.LATEST).validateUpdate(known(kind).rules(), object, old);
+      Rules.of(Release.LATEST).validateStatus(known(kind).rules(), object, old);
     }
   }
 

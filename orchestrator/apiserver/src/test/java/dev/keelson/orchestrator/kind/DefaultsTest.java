@@ -13,10 +13,10 @@ final class DefaultsTest {
 
   private static void filled(String group, String version, String kind, String given, String expected) {
     var object = Yaml.object(given);
-    BuiltInKind.of(group, kind).fillIn(version, object);
+    BuiltInKind.of(group, kind).applyDefaults(version, object);
     assertEquals(Yaml.object(expected).toPrettyString(), sorted(object, Yaml.object(expected)).toPrettyString());
     var again = object.deepCopy();
-    BuiltInKind.of(group, kind).fillIn(version, again);
+    BuiltInKind.of(group, kind).applyDefaults(version, again);
     assertEquals(object, again, "filling in twice changes nothing");
   }
 

@@ -86,7 +86,8 @@ final class DeviceRulesTest {
   @Test
   void deallocation_removes_the_reports_of_drivers() {
     var claim = Yaml.object(claim("devices: [{" + DEVICE + "}]"));
-    DeviceKinds.claimStatus(ResourceClaim.of(claim), ResourceClaim.of(Yaml.object(claim(ALLOCATION))), Release.LATEST);
+    DeviceKinds.prepareClaimStatus(ResourceClaim.of(claim), ResourceClaim.of(Yaml.object(claim(ALLOCATION))),
+        Release.LATEST);
     assertEquals("{}", claim.path("status").toString());
   }
 
@@ -95,9 +96,9 @@ final class DeviceRulesTest {
     var tainted = slice("taints: [{key: k, effect: None}]");
     for (var release : List.of(Release.V1_34, Release.V1_36)) {
       var slice = Yaml.object(tainted);
-      OffDeviceFeatures.ofSlice(ResourceSlice.of(slice), ResourceSlice.of(Yaml.object(tainted)), release);
+      DisabledDeviceFields.dropFromSlice(ResourceSlice.of(slice), ResourceSlice.of(Yaml.object(tainted)), release);
       assertEquals(Yaml.object(tainted), slice);
-      OffDeviceFeatures.ofSlice(ResourceSlice.of(slice), ResourceSlice.ABSENT, release);
+      DisabledDeviceFields.dropFromSlice(ResourceSlice.of(slice), ResourceSlice.ABSENT, release);
       assertEquals(release == Release.V1_36, slice.at("/spec/devices/0").has("taints"));
     }
   }
@@ -107,8 +108,8 @@ final class DeviceRulesTest {
     var deviceClass = Yaml.object("spec: {selectors: [{cel: {expression: '1'}}]}");
     assertEquals("spec.selectors[0].cel.expression: Invalid value: \"1\": must evaluate to bool or the unknown type,"
         + " not int",
-        DeviceSelectors.ofClass(DeviceClass.of(deviceClass), DeviceClass.ABSENT, Release.LATEST).getFirst().text());
+        DeviceSelectors.classErrors(DeviceClass.of(deviceClass), DeviceClass.ABSENT, Release.LATEST).getFirst().text());
     assertEquals(List.of(),
-        DeviceSelectors.ofClass(DeviceClass.of(deviceClass), DeviceClass.of(deviceClass), Release.LATEST));
+        DeviceSelectors.classErrors(DeviceClass.of(deviceClass), DeviceClass.of(deviceClass), Release.LATEST));
   }
 }

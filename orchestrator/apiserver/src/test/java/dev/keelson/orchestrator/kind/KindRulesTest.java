@@ -25,7 +25,7 @@ final class KindRulesTest {
   @Test
   void a_custom_kind_does_not_get_the_rules_of_a_built_in_kind_with_the_same_name() {
     var object = Yaml.object("{kind: StatefulSet, metadata: {name: a.b, namespace: default}}");
-    assertEquals(List.of(), Rules.of(Release.LATEST).create(KindRules.NONE, true, object));
+    assertEquals(List.of(), Rules.of(Release.LATEST).validateCreate(KindRules.NONE, true, object));
     assertTrue(RuleErrors.namespaced("apps", "StatefulSet").created("{metadata: {name: a.b}}")
         .contains("metadata.name: Invalid value"));
   }

@@ -19,7 +19,7 @@ class NetworkRulesByReleaseTest {
   private static final String NETWORKING = "networking.k8s.io";
 
   private static String addresses(Release release, String kind, String old, String object) {
-    return Rules.of(release).addresses(kind, "", Yaml.object(object), Yaml.object(old)).stream()
+    return Rules.of(release).validateAddresses(kind, "", Yaml.object(object), Yaml.object(old)).stream()
         .map(FieldError::text).collect(Collectors.joining("\n"));
   }
 

@@ -164,7 +164,7 @@ final class PodReleasesTest {
   void a_binding_adds_labels_and_ends_the_nomination_since_1_35(int minor, boolean newer) {
     var writes = PodWrites.in(minor);
     var old = withStatus(writes.created(""), "nominatedNodeName: m");
-    var pod = PodBinding.applied(Pod.of(old),
+    var pod = PodBinding.bind(Pod.of(old),
         Binding.of(Yaml.object("{metadata: {labels: {zone: z}}, target: {name: m}}")), "").tree();
     assertEquals("", writes.write("binding", pod, old));
     assertEquals(newer, pod.at("/metadata/labels").has("zone"));

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /** The steps of writes to pods that depend on the release. Specs are YAML without the outer braces. */
 record PodWrites(Release release) {
   private static final Resource PODS =
-      Registry.builtIn(Schema.load(), RuntimeConfig.USUAL).find(GroupVersion.of("v1"), "pods").orElseThrow();
+      Registry.builtIn(Schema.load(), RuntimeConfig.DEFAULT).find(GroupVersion.of("v1"), "pods").orElseThrow();
 
   static PodWrites in(int minor) {
     return new PodWrites(Release.parse("1." + minor));

@@ -23,15 +23,15 @@ record RuleErrors(String group, String kind, boolean namespaced, Release release
   }
 
   String created(String yaml) {
-    return lines(Rules.of(release).create(rules(), namespaced, object(yaml)));
+    return lines(Rules.of(release).validateCreate(rules(), namespaced, object(yaml)));
   }
 
   String updated(String old, String yaml) {
-    return lines(Rules.of(release).update(rules(), object(yaml), object(old)));
+    return lines(Rules.of(release).validateUpdate(rules(), object(yaml), object(old)));
   }
 
   String status(String old, String yaml) {
-    return lines(Rules.of(release).status(rules(), object(yaml), object(old)));
+    return lines(Rules.of(release).validateStatus(rules(), object(yaml), object(old)));
   }
 
   private KindRules<?> rules() {
@@ -40,7 +40,7 @@ record RuleErrors(String group, String kind, boolean namespaced, Release release
 
   private ObjectNode object(String yaml) {
     var object = Yaml.object(yaml);
-    BuiltInKind.of(group, kind).fillIn("v1", object);
+    BuiltInKind.of(group, kind).applyDefaults("v1", object);
     var metadata = object.withObject("/metadata");
     if (!metadata.has("name") && !metadata.has("generateName")) {
       metadata.put("name", "x");

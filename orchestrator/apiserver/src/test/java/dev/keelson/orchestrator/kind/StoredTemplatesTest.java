@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Workloads that an earlier version of Keelson stored, and whose templates are invalid now. */
 final class StoredTemplatesTest {
-  private static final Registry REGISTRY = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL);
+  private static final Registry REGISTRY = Registry.builtIn(Schema.load(), RuntimeConfig.DEFAULT);
   private static final Resource DEPLOYMENTS = resource("apps/v1", "deployments");
   private static final Resource REPLICA_SETS = resource("apps/v1", "replicasets");
   private static final Resource PODS = resource("v1", "pods");

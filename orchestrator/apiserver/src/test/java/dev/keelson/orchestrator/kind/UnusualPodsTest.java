@@ -77,7 +77,7 @@ final class UnusualPodsTest {
   @CsvSource({"True, earlier", "False, now"})
   void a_binding_sets_the_time_only_of_a_transition(String status, String time) {
     var old = withStatus("conditions: [{type: PodScheduled, status: '" + status + "', lastTransitionTime: earlier}]");
-    var pod = PodBinding.applied(Pod.of(old), Binding.of(Yaml.object("{target: {name: m}}")), "now").tree();
+    var pod = PodBinding.bind(Pod.of(old), Binding.of(Yaml.object("{target: {name: m}}")), "now").tree();
     assertEquals(List.of(time), pod.findValuesAsText("lastTransitionTime"));
   }
 

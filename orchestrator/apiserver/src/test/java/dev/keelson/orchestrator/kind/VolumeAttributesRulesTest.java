@@ -63,7 +63,7 @@ class VolumeAttributesRulesTest {
   void a_driver_keeps_the_fields_of_its_release(Release release, int kept) {
     var driver = Yaml.object("{spec: {nodeAllocatableUpdatePeriodSeconds: 10, serviceAccountTokenInSecrets: true,"
         + " preventPodSchedulingIfMissing: true}}");
-    OffFeatures.dropOfDriver(CSIDriver.of(driver), CSIDriver.ABSENT, release);
+    DisabledFields.dropFromDriver(CSIDriver.of(driver), CSIDriver.ABSENT, release);
     assertEquals(kept, driver.path("spec").size());
   }
 }

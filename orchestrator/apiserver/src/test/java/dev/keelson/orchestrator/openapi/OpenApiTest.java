@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 final class OpenApiTest {
   private static final Schema SCHEMA = Schema.load();
-  private static final Registry REGISTRY = Registry.builtIn(SCHEMA, RuntimeConfig.USUAL);
+  private static final Registry REGISTRY = Registry.builtIn(SCHEMA, RuntimeConfig.DEFAULT);
   private static final OpenApi OPEN_API = OpenApi.of(() -> REGISTRY, List::of, SCHEMA);
   private static final ObjectMapper MAPPER = new ObjectMapper();
 

@@ -37,16 +37,16 @@ final class AddressPolicyTest {
       "255.255.255.255, 80, false, false"})
   void users_are_sent_to_pods_and_agents_and_nowhere_else(String address, int port, boolean user, boolean server) {
     var there = InetAddress.ofLiteral(address);
-    assertEquals(user, USUAL.covers(Role.POD, there, port));
-    assertEquals(user, USUAL.covers(Role.PROXIED_AGENT, there, port));
-    assertEquals(server, USUAL.covers(Role.AGENT, there, port));
+    assertEquals(user, USUAL.allows(Role.POD, there, port));
+    assertEquals(user, USUAL.allows(Role.PROXIED_AGENT, there, port));
+    assertEquals(server, USUAL.allows(Role.AGENT, there, port));
   }
 
   @Test
   void a_cluster_on_one_machine_can_be_let_in_but_not_to_the_store() {
-    var generous = new AddressPolicy(USUAL.own(), true).without(at("127.0.0.1", 7));
+    var generous = new AddressPolicy(USUAL.own(), true).alsoDenying(at("127.0.0.1", 7));
     var here = InetAddress.getLoopbackAddress();
     assertEquals(List.of(true, false, false),
-        List.of(80, 2379, 7).stream().map(port -> generous.covers(Role.POD, here, port)).toList());
+        List.of(80, 2379, 7).stream().map(port -> generous.allows(Role.POD, here, port)).toList());
   }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
-import dev.keelson.orchestrator.pki.CertificateForm;
+import dev.keelson.orchestrator.pki.CertificateSpec;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.KeyFlags;
@@ -41,8 +41,8 @@ final class DialerTest {
   private static Dialer dialer(ClusterKeys keys, boolean loopback, InstantSource clock) {
     var made = new AtomicInteger();
     return new Dialer(() -> {
-      var form = CertificateForm.client("server-" + made.incrementAndGet(), List.of(), PkiLimits.LIFETIME);
-      return Optional.of(ISSUER.identity(keys.signer().orElseThrow(), form));
+      var form = CertificateSpec.client("server-" + made.incrementAndGet(), List.of(), PkiLimits.LIFETIME);
+      return Optional.of(ISSUER.issue(keys.signer().orElseThrow(), form));
     }, List.of(), keys::clientAuthorities, new AddressPolicy(List.of(), loopback), new NodeTunnels(_ -> false), clock);
   }
 
@@ -96,10 +96,10 @@ final class DialerTest {
     var keys = keys();
     var dialer = dialer(keys, true, InstantSource.system());
     var here = new ServingNames(List.of(), List.of(InetAddress.getLoopbackAddress()));
-    var client = CertificateForm.client("system:node:n2", List.of("system:nodes"), PkiLimits.LIFETIME);
+    var client = CertificateSpec.client("system:node:n2", List.of("system:nodes"), PkiLimits.LIFETIME);
     try (var signed = new TlsListener(keys.serving());
-        var selfSigned = new TlsListener(NodeCredentials.serving(ISSUER, "n1", here, PkiLimits.LIFETIME));
-        var nameless = new TlsListener(ISSUER.identity(keys.signer().orElseThrow(), client))) {
+        var selfSigned = new TlsListener(NodeCredentials.selfSigned(ISSUER, "n1", here, PkiLimits.LIFETIME));
+        var nameless = new TlsListener(ISSUER.issue(keys.signer().orElseThrow(), client))) {
       dialer.open(new Backend(Role.AGENT, true, "127.0.0.1", signed.port(), true, "n1")).close();
       dialer.open(new Backend(Role.AGENT, true, "127.0.0.1", selfSigned.port(), false, "n1")).close();
       for (var wrong : List.of(selfSigned, nameless)) {
@@ -135,8 +135,8 @@ final class DialerTest {
         .ensure(KeyFlags.NONE, ServingNames.ofApiServer("localhost", List.of()));
     var refused = "tls: failed to verify certificate: x509: ";
     try (var known = new TlsListener(keys.serving()); var strange = new TlsListener(strangers.serving());
-        var nameless = new TlsListener(ISSUER.identity(keys.signer().orElseThrow(),
-            CertificateForm.client("nameless", List.of(), PkiLimits.LIFETIME)))) {
+        var nameless = new TlsListener(ISSUER.issue(keys.signer().orElseThrow(),
+            CertificateSpec.client("nameless", List.of(), PkiLimits.LIFETIME)))) {
       var dialer = new Dialer(Optional::empty, keys.clientAuthorities(), List::of,
           new AddressPolicy(List.of(), true), new NodeTunnels(_ -> false), InstantSource.system());
       dialer.open(new Backend(Role.AGENT, true, "127.0.0.1", known.port())).close();

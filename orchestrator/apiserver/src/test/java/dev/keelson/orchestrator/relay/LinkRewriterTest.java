@@ -21,18 +21,18 @@ final class LinkRewriterTest {
       /api/v1/nodes/n/proxy/logs/   | /api/v1/nodes/n/proxy/logs/
       """)
   void links_to_the_pages_own_server_lead_through_the_proxy(String link, String led) {
-    assertEquals(led, LINKS.link(link));
+    assertEquals(led, LINKS.rewrite(link));
   }
 
   @Test
   void a_page_keeps_all_but_its_links() {
     assertEquals("<pre>href=\"/x\" <a class=x href=\"/api/v1/nodes/n/proxy/a$1\">/a</a><img src='b.png'></pre>",
-        LINKS.page("<pre>href=\"/x\" <a class=x href=\"/a$1\">/a</a><img src='b.png'></pre>"));
+        LINKS.rewriteHtml("<pre>href=\"/x\" <a class=x href=\"/a$1\">/a</a><img src='b.png'></pre>"));
   }
 
   @Test
   void links_need_no_quotes() {
     assertEquals("<a href=/api/v1/nodes/n/proxy/x class=y><img src=/api/v1/nodes/n/proxy/i><a href=b>",
-        LINKS.page("<a href=/x class=y><img src=/i><a href=b>"));
+        LINKS.rewriteHtml("<a href=/x class=y><img src=/i><a href=b>"));
   }
 }

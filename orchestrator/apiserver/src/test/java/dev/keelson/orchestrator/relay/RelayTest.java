@@ -11,7 +11,7 @@ final class RelayTest {
   private static final String TOKEN = "base64url.bearer.authorization.k8s.io.bWFzdGVy";
 
   private static List<String> passedOn(String... headers) {
-    return Relay.passedOn(FakeCall.with(headers)).stream().map(RelayTest::line).toList();
+    return Relay.forwardedHeaders(FakeCall.with(headers)).stream().map(RelayTest::line).toList();
   }
 
   private static String line(Header header) {

@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.request;
 
 import dev.keelson.serving.http.AcceptedSocket;
-import dev.keelson.serving.http.AnswerStream;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.ResponseStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
@@ -37,7 +37,7 @@ public final class FakeCall implements HttpCall {
   }
 
   public FakeCall(String method, String target, Map<String, String> headers, byte[] body) {
-    this(method, target, Header.all(headers), body);
+    this(method, target, Header.fromMap(headers), body);
   }
 
   public static FakeCall get(String target) {
@@ -161,13 +161,13 @@ public final class FakeCall implements HttpCall {
   }
 
   @Override
-  public AnswerStream begin(int code, String contentType, List<Header> more) {
+  public ResponseStream begin(int code, String contentType, List<Header> more) {
     status = code;
     return new Unread();
   }
 
   /** Of which the client takes nothing. */
-  private static final class Unread implements AnswerStream {
+  private static final class Unread implements ResponseStream {
     private final Queue<Runnable> runOnDisconnect = new ConcurrentLinkedQueue<>();
 
     @Override
@@ -177,7 +177,7 @@ public final class FakeCall implements HttpCall {
     public void end() {}
 
     @Override
-    public void breakOff() {
+    public void abort() {
       runOnDisconnect.forEach(Runnable::run);
     }
 

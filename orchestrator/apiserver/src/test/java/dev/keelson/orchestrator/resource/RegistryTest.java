@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** The table of served resources. */
 final class RegistryTest {
-  private final Registry registry = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL);
+  private final Registry registry = Registry.builtIn(Schema.load(), RuntimeConfig.DEFAULT);
 
   @Test
   void objects_are_where_kubernetes_has_them() {

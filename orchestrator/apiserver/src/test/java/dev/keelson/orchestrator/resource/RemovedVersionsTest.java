@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class RemovedVersionsTest {
   @Test
   void each_removed_version_says_since_when_and_what_replaces_it() {
-    var registry = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL);
+    var registry = Registry.builtIn(Schema.load(), RuntimeConfig.DEFAULT);
     var warnings = registry.all().filter(resource -> resource.has(Trait.ALIAS))
         .map(resource -> RemovedVersions.warning(resource, registry.stored(resource))).toList();
     assertTrue(warnings.containsAll(List.of(

@@ -16,7 +16,7 @@ final class SuspensionTest {
 
   @BeforeEach
   void refuseARequest() {
-    suspension.when(() -> isSuspended);
+    suspension.suspendWhile(() -> isSuspended);
     suspension.disconnectWith(() -> disconnects++);
     assertThrows(Refusal.class, suspension::check);
   }

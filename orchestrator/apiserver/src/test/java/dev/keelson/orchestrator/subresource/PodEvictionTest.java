@@ -26,7 +26,8 @@ final class PodEvictionTest {
         status: {observedGeneration: %d, disruptionsAllowed: 0, desiredHealthy: 6, currentHealthy: 6}
         """.formatted(observed), ObjectNode.class);
     var refusal = assertThrows(Refusal.class,
-        () -> PodEviction.charged(PodDisruptionBudget.of(budget), "web-1", Instant.parse("2026-01-01T00:00:00Z")));
+        () -> PodEviction.deductDisruption(PodDisruptionBudget.of(budget), "web-1",
+            Instant.parse("2026-01-01T00:00:00Z")));
     assertEquals(429, refusal.code());
     assertEquals(retryAfterSeconds, refusal.details().orElseThrow().retryAfterSeconds());
   }
@@ -34,7 +35,7 @@ final class PodEvictionTest {
   @Test
   void the_condition_has_no_generation() {
     var pod = Yaml.object("{metadata: {generation: 3}, status: {observedGeneration: 2}}");
-    PodEviction.mark(Pod.of(pod), Instant.parse("2026-01-01T00:00:00Z"));
+    PodEviction.markDisruptionTarget(Pod.of(pod), Instant.parse("2026-01-01T00:00:00Z"));
     assertEquals("", pod.at("/status/conditions/0/observedGeneration").asText());
   }
 }

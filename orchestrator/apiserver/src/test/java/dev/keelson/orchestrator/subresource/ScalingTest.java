@@ -17,6 +17,6 @@ final class ScalingTest {
     var scale = Scaling.of(ApiObject.of(object), paths.desired(object), paths.current(object), "");
     assertEquals(4_294_967_297L, scale.json().at("/spec/replicas").asLong());
     assertEquals(4_294_967_298L, scale.json().at("/status/replicas").asLong());
-    assertEquals(4_294_967_297L, paths.desired(Scaling.applied(ApiObject.of(object), scale, paths::scale).tree()));
+    assertEquals(4_294_967_297L, paths.desired(Scaling.applyScale(ApiObject.of(object), scale, paths::scale).tree()));
   }
 }

@@ -27,7 +27,7 @@ final class BindingTest {
     var binding = object("{'metadata':{'name':'web-0','uid':'" + uid + "'},'target':{'name':'n'}}");
     var write = TestPipelines.write(TestPipelines.resource("v1", "pods"), "web-0", "binding");
     return bench.change(write, old -> new Desired(
-        PodBinding.applied(Pod.of(old.orElseThrow()), Binding.of(binding), TestPipelines.NOW).tree(), false))
+        PodBinding.bind(Pod.of(old.orElseThrow()), Binding.of(binding), TestPipelines.NOW).tree(), false))
         .object();
   }
 }

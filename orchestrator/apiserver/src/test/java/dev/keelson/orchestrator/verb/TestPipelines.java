@@ -29,7 +29,7 @@ final class TestPipelines {
   static final String NOW = "2026-11-21T12:00:00Z";
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Registry REGISTRY = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL);
+  private static final Registry REGISTRY = Registry.builtIn(Schema.load(), RuntimeConfig.DEFAULT);
 
   final MemoryObjects objects = new MemoryObjects();
   private final InstantSource clock = InstantSource.fixed(Instant.parse(NOW));
@@ -89,7 +89,7 @@ final class TestPipelines {
         DeleteRequest.of(Optional.of(object(options)), Queries.NONE, Release.V1_32));
   }
 
-  private static final class NoKinds implements Kinds {
+  private static final class NoKinds implements KindStrategies {
     @Override
     public Release release() {
       return Release.V1_32;
@@ -126,7 +126,7 @@ final class TestPipelines {
     }
   }
 
-  private static final class NoClaims implements Claims, Allocation {
+  private static final class NoClaims implements ServiceAllocations, Allocation {
     @Override
     public Allocation create(Resource resource, ObjectNode object, boolean dryRun) {
       return this;
@@ -141,9 +141,9 @@ final class TestPipelines {
     public void release(Resource resource, ObjectNode object) {}
 
     @Override
-    public void keep() {}
+    public void commit() {}
 
     @Override
-    public void giveBack() {}
+    public void rollBack() {}
   }
 }

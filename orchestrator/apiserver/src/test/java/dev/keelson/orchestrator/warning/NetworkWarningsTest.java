@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 class NetworkWarningsTest {
   private static List<String> warnings(Release release, String spec) {
     var warnings = new ArrayList<String>();
-    NetworkWarnings.ofService(
+    NetworkWarnings.checkService(
         ServiceField.of(FieldValue.of(Yaml.object("spec: {" + spec + "}"), new ArrayList<>(), release)),
-        new Findings(warnings::add));
+        new WarningSink(warnings::add));
     return warnings;
   }
 
@@ -46,8 +46,8 @@ class NetworkWarningsTest {
   void a_name_that_looks_like_an_address_with_leading_zeros_is_named() {
     var warnings = new ArrayList<String>();
     var slice = Yaml.object("{addressType: FQDN, endpoints: [{addresses: [192.000.2.1, 10.0.0.100, 007.example]}]}");
-    AddressWarnings.find(
-        "EndpointSlice", FieldValue.of(slice, new ArrayList<>(), Release.V1_34), new Findings(warnings::add));
+    AddressWarnings.check(
+        "EndpointSlice", FieldValue.of(slice, new ArrayList<>(), Release.V1_34), new WarningSink(warnings::add));
     assertEquals(List.of("endpoints[0].addresses[0]: non-standard IP address \"192.000.2.1\" will be considered invalid"
         + " in a future Kubernetes release: use \"192.0.2.1\""), warnings);
   }

@@ -9,7 +9,7 @@ import dev.keelson.orchestrator.admission.FakeLookup;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.types.admissionregistration.v1.ServiceReference;
 import dev.keelson.orchestrator.types.admissionregistration.v1.WebhookClientConfig;
-import dev.keelson.orchestrator.webhook.Caller.CallFailed;
+import dev.keelson.orchestrator.webhook.WebhookCaller.CallFailed;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,7 +43,7 @@ final class HttpsCallerTest {
     var random = new Random(1);
     var first = new HashSet<String>();
     for (int i = 0; i < 50; i++) {
-      first.add(ServiceAddress.all(ServiceReference.of(CLIENT.path("service")), lookup, random).getFirst());
+      first.add(ServiceAddress.endpointUrls(ServiceReference.of(CLIENT.path("service")), lookup, random).getFirst());
     }
     assertEquals(Set.of("https://127.0.0.2:1/", "https://[::1]:1/", "https://127.0.0.1:2/"), first);
   }

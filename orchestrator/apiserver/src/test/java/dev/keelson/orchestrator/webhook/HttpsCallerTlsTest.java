@@ -18,7 +18,7 @@ import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.pki.PkiLimits;
 import dev.keelson.orchestrator.pki.ServingNames;
 import dev.keelson.orchestrator.types.admissionregistration.v1.WebhookClientConfig;
-import dev.keelson.orchestrator.webhook.Caller.CallFailed;
+import dev.keelson.orchestrator.webhook.WebhookCaller.CallFailed;
 import dev.keelson.serving.http.tls.KeyStores;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -107,7 +107,7 @@ final class HttpsCallerTlsTest {
   }
 
   private static Identity identity(List<String> hosts, List<InetAddress> addresses) {
-    return NodeCredentials.serving(ISSUER, "webhook", new ServingNames(hosts, addresses), PkiLimits.LIFETIME);
+    return NodeCredentials.selfSigned(ISSUER, "webhook", new ServingNames(hosts, addresses), PkiLimits.LIFETIME);
   }
 
   private static String caBundle(Identity identity) {

@@ -19,11 +19,11 @@ public final class Budget {
   }
 
   /** Exhausts the budget, so that nothing more is evaluated. */
-  public void end() {
+  public void exhaust() {
     left = -1;
   }
 
-  /** Deducts a cost, and throws {@link Spent} if it exceeds the remaining budget. */
+  /** Deducts a cost, and throws {@link CpuBreakdown} if it exceeds the remaining budget. */
   public void spend(long units) {
     left -= units;
     if (left < 0) {
@@ -36,21 +36,21 @@ public final class Budget {
   public static final class Spent extends BadExpression {
     private static final long serialVersionUID = 1;
 
-    private final boolean byOne;
+    private final boolean isPerCall;
 
-    private Spent(boolean byOne, String text) {
+    private Spent(boolean isPerCall, String text) {
       super(text);
-      this.byOne = byOne;
+      this.isPerCall = isPerCall;
     }
 
     /** Reports that a single expression exceeded the limit per call. */
-    static Spent byOne() {
+    static Spent perCallLimit() {
       return new Spent(true, "operation cancelled: actual cost limit exceeded");
     }
 
     /** The message for the user whose object was validated. */
     public String text(String rule) {
-      return byOne
+      return isPerCall
           ? "'" + text() + "': no further validation rules will be run due to call cost exceeds limit for rule: " + rule
           : text();
     }

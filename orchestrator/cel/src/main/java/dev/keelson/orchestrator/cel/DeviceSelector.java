@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.cel.common.types.SimpleType;
 import dev.cel.extensions.CelExtensions;
 import dev.keelson.orchestrator.cel.cost.Meter;
-import dev.keelson.orchestrator.cel.type.Declared;
+import dev.keelson.orchestrator.cel.type.DeclType;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.types.resource.v1.Device;
 import dev.keelson.orchestrator.types.resource.v1.DeviceAttribute;
@@ -24,7 +24,7 @@ public final class DeviceSelector {
 
   private static final String DEVICE = "device";
   private static final int ENTRIES_MAX = 32;
-  private static final Map<Release, Language> LANGUAGES = new ConcurrentHashMap<>();
+  private static final Map<Release, CelEnvironment> LANGUAGES = new ConcurrentHashMap<>();
 
   private final Expression expression;
 
@@ -40,11 +40,11 @@ public final class DeviceSelector {
    * @throws BadExpression with the detail of the field's error
    */
   public static long check(String text, Release release) {
-    Outline outline;
+    CheckedExpression outline;
     try {
-      outline = language(release).examine(text);
-    } catch (BadExpression wrong) {
-      throw new BadExpression("compilation failed: " + wrong.text());
+      outline = language(release).typeCheck(text);
+    } catch (BadExpression e) {
+      throw new BadExpression("compilation failed: " + e.text());
     }
     if (!Set.of("bool", "dyn", SimpleType.ANY.name()).contains(outline.type())) {
       throw new BadExpression("must evaluate to bool or the unknown type, not " + outline.fullType());
@@ -64,8 +64,8 @@ public final class DeviceSelector {
           "allowMultipleAllocations", device.allowMultipleAllocations().orElse(false),
           "attributes", new Domains(device.attributes(), driver, DeviceSelector::attribute),
           "capacity", new Domains(device.capacity(), driver, one -> Quantity.parse(one.valueText())));
-    } catch (InvalidValue | IllegalArgumentException wrong) {
-      throw new BadExpression("invalid device: " + wrong.getMessage());
+    } catch (InvalidValue | IllegalArgumentException e) {
+      throw new BadExpression("invalid device: " + e.getMessage());
     }
     if (expression.evaluate(Map.of(DEVICE, value), budget) instanceof Boolean result) {
       return result;
@@ -82,23 +82,23 @@ public final class DeviceSelector {
         .orElseThrow(() -> new IllegalArgumentException("unsupported attribute value"));
   }
 
-  private static Language language(Release release) {
-    return LANGUAGES.computeIfAbsent(release, _ -> new Language(Map.of(DEVICE, type(release)), release,
+  private static CelEnvironment language(Release release) {
+    return LANGUAGES.computeIfAbsent(release, _ -> new CelEnvironment(Map.of(DEVICE, type(release)), release,
         builder -> builder.addCompilerLibraries(CelExtensions.bindings()), false));
   }
 
-  private static Declared type(Release release) {
-    var fields = new HashMap<String, Declared>();
-    fields.put("driver", new Declared(SimpleType.STRING, 63, 2, Map.of(), Optional.empty()));
-    fields.put("attributes", byDomain(new Declared(SimpleType.ANY, 64, 1, Map.of(), Optional.empty())));
-    fields.put("capacity", byDomain(Declared.opaque("kubernetes.Quantity")));
+  private static DeclType type(Release release) {
+    var fields = new HashMap<String, DeclType>();
+    fields.put("driver", new DeclType(SimpleType.STRING, 63, 2, Map.of(), Optional.empty()));
+    fields.put("attributes", byDomain(new DeclType(SimpleType.ANY, 64, 1, Map.of(), Optional.empty())));
+    fields.put("capacity", byDomain(DeclType.opaque("kubernetes.Quantity")));
     if (release.atLeast(Release.V1_36)) {
-      fields.put("allowMultipleAllocations", Declared.BOOL);
+      fields.put("allowMultipleAllocations", DeclType.BOOL);
     }
-    return Declared.object("kubernetes.DRADevice", fields, 2);
+    return DeclType.object("kubernetes.DRADevice", fields, 2);
   }
 
-  private static Declared byDomain(Declared value) {
-    return Declared.map(Declared.map(value, ENTRIES_MAX), ENTRIES_MAX);
+  private static DeclType byDomain(DeclType value) {
+    return DeclType.map(DeclType.map(value, ENTRIES_MAX), ENTRIES_MAX);
   }
 }

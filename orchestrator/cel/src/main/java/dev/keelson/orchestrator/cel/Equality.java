@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** {@code ==}, {@code in} and {@code +}, also for the values that CEL does not know, such as unordered lists. */
 final class Equality {
-  private static final RuntimeEquality USUAL =
+  private static final RuntimeEquality STANDARD =
       RuntimeEquality.create(RuntimeHelpers.create(), CelOptions.current().build());
 
   private Equality() {}
@@ -47,7 +47,7 @@ final class Equality {
   private static CelFunctionBinding addition(AddOverload overload) {
     return overload == AddOverload.ADD_LIST
         ? CelFunctionBinding.from("add_list", Collection.class, Collection.class, Equality::joined)
-        : overload.newFunctionBinding(CelOptions.current().build(), USUAL);
+        : overload.newFunctionBinding(CelOptions.current().build(), STANDARD);
   }
 
   private static boolean isItem(Object item, List<?> list) {
@@ -55,21 +55,21 @@ final class Equality {
   }
 
   private static boolean isKey(Object key, Map<?, ?> map) {
-    return map instanceof Domains ? map.containsKey(key) : USUAL.findInMap(map, key).isPresent();
+    return map instanceof Domains ? map.containsKey(key) : STANDARD.findInMap(map, key).isPresent();
   }
 
   static boolean same(Object one, Object other) {
     Meter.visit();
     return switch (one) {
-      case Unordered list -> other instanceof Collection<?> items && list.has(items);
+      case UnorderedList list -> other instanceof Collection<?> items && list.hasSameItems(items);
       case Collection<?> list -> other instanceof Collection<?> items && sameItems(list, items);
       case Map<?, ?> map -> other instanceof Map<?, ?> members && map.size() == members.size()
-          && map.entrySet().stream().allMatch(entry -> USUAL.findInMap(members, entry.getKey())
+          && map.entrySet().stream().allMatch(entry -> STANDARD.findInMap(members, entry.getKey())
               .filter(value -> same(entry.getValue(), value)).isPresent());
       case Optional<?> value -> other instanceof Optional<?> another && value.isPresent() == another.isPresent()
           && (value.isEmpty() || same(value.get(), another.get()));
       case Quantity amount -> other instanceof Quantity another && amount.compareTo(another) == 0;
-      default -> USUAL.objectEquals(one, other);
+      default -> STANDARD.objectEquals(one, other);
     };
   }
 
@@ -79,9 +79,9 @@ final class Equality {
   }
 
   private static List<Object> joined(Collection<?> list, Collection<?> more) {
-    if (list instanceof Unordered known) {
-      Meter.handle((long) known.size() + more.size());
-      return known.with(more);
+    if (list instanceof UnorderedList known) {
+      Meter.countItems((long) known.size() + more.size());
+      return known.merge(more);
     }
     if (list instanceof ConcatenatedListView<?>) {
       // The accumulator of a macro such as map, which the library expects to be extended in place.
@@ -90,7 +90,7 @@ final class Equality {
       accumulator.addAll(more);
       return accumulator;
     }
-    Meter.handle((long) list.size() + more.size());
+    Meter.countItems((long) list.size() + more.size());
     return ImmutableList.builder().addAll(list).addAll(more).build();
   }
 }

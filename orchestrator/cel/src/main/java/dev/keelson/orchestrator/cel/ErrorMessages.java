@@ -13,17 +13,18 @@ final class ErrorMessages {
 
   private ErrorMessages() {}
 
-  static String text(CelValidationException wrong) {
-    if (wrong.getSource().getContent().size() == 0) {
-      return "ERROR: <input>:1:0: " + worded(wrong.getErrors().getFirst().getMessage());
+  static String text(CelValidationException e) {
+    if (e.getSource().getContent().size() == 0) {
+      return "ERROR: <input>:1:0: " + toGoMessage(e.getErrors().getFirst().getMessage());
     }
-    return wrong.getErrors().stream()
-        .map(issue -> CelIssue.formatError(issue.getExprId(), issue.getSourceLocation(), worded(issue.getMessage()))
-            .toDisplayString(wrong.getSource()))
+    return e.getErrors().stream()
+        .map(issue -> CelIssue.formatError(issue.getExprId(), issue.getSourceLocation(),
+            toGoMessage(issue.getMessage()))
+            .toDisplayString(e.getSource()))
         .collect(Collectors.joining("\n"));
   }
 
-  private static String worded(String message) {
+  private static String toGoMessage(String message) {
     var plain = CANDIDATES.matcher(message).replaceFirst("");
     return SYNTAX.matcher(plain).lookingAt() ? "Syntax error: " + plain : plain;
   }

@@ -30,26 +30,26 @@ public final class Expression {
   public Object evaluate(Map<String, ?> variables, Budget budget) {
     var meter = new Meter();
     try {
-      var result = meter.during(() -> program.run(variables, meter));
-      pay(meter, budget);
+      var result = meter.run(() -> program.run(variables, meter));
+      charge(meter, budget);
       return result;
     } catch (CelEvaluationException failed) {
-      pay(meter, budget);
+      charge(meter, budget);
       // If a function rejects its arguments, only the cause has the reason.
       var why = failed.getCause() instanceof IllegalArgumentException refused ? refused : failed;
       throw new BadExpression(String.valueOf(why.getMessage()));
     }
   }
 
-  private static void pay(Meter meter, Budget budget) {
+  private static void charge(Meter meter, Budget budget) {
     budget.spend(meter.cost());
     if (meter.isExceeded()) {
-      throw Budget.Spent.byOne();
+      throw Budget.Spent.perCallLimit();
     }
   }
 
   /** Whether the expression evaluates to true. A non-boolean result counts as false. */
-  public boolean holds(Map<String, ?> variables, Budget budget) {
+  public boolean isTrue(Map<String, ?> variables, Budget budget) {
     return Boolean.TRUE.equals(evaluate(variables, budget));
   }
 

@@ -37,29 +37,29 @@ final class FormatFunctions {
 
   private static Map<String, Format> formats() {
     var formats = new LinkedHashMap<String, Format>();
-    formats.put("dns1123Label", Names::label);
-    formats.put("dns1123Subdomain", Names::subdomain);
-    formats.put("dns1035Label", Names::oldLabel);
+    formats.put("dns1123Label", Names::labelErrors);
+    formats.put("dns1123Subdomain", Names::subdomainErrors);
+    formats.put("dns1035Label", Names::dns1035LabelErrors);
     formats.put("dns1123LabelPrefix", NameRule.LABEL::prefixProblems);
     formats.put("dns1123SubdomainPrefix", NameRule.SUBDOMAIN::prefixProblems);
     formats.put("dns1035LabelPrefix", NameRule.OLD_LABEL::prefixProblems);
-    formats.put("qualifiedName", Labels::key);
-    formats.put("labelValue", Labels::value);
+    formats.put("qualifiedName", Labels::keyErrors);
+    formats.put("labelValue", Labels::valueErrors);
     formats.put("uri", Url::problems);
     formats.put("uuid", text -> text.matches(UUID) ? List.of() : List.of("does not match the UUID format"));
     formats.put("byte", text -> text.isEmpty() || text.length() % 4 != 0
-        ? List.of("invalid base64") : tried(text, "invalid base64", Base64.getDecoder()::decode));
-    formats.put("date", text -> tried(text, "invalid date", LocalDate::parse));
+        ? List.of("invalid base64") : parseErrors(text, "invalid base64", Base64.getDecoder()::decode));
+    formats.put("date", text -> parseErrors(text, "invalid date", LocalDate::parse));
     formats.put("datetime", text -> text.matches(WITH_SECONDS)
-        ? tried(text, "invalid datetime", OffsetDateTime::parse) : List.of("invalid datetime"));
+        ? parseErrors(text, "invalid datetime", OffsetDateTime::parse) : List.of("invalid datetime"));
     return formats;
   }
 
-  private static List<String> tried(String text, String problem, Consumer<String> reading) {
+  private static List<String> parseErrors(String text, String problem, Consumer<String> parser) {
     try {
-      reading.accept(text);
+      parser.accept(text);
       return List.of();
-    } catch (RuntimeException wrong) {
+    } catch (RuntimeException e) {
       return List.of(problem);
     }
   }

@@ -42,22 +42,22 @@ final class Formatting {
     });
   }
 
-  private static String clause(String letter, int digits, Object value) {
-    return switch (letter) {
+  private static String clause(String verb, int digits, Object value) {
+    return switch (verb) {
       case "s" -> Printing.text(value);
-      case "d" -> whole(value, 10, "decimal");
-      case "o" -> whole(value, 8, "octal");
-      case "b" -> value instanceof Boolean truth ? (truth ? "1" : "0") : whole(value, 2, "binary");
+      case "d" -> integer(value, 10, "decimal");
+      case "o" -> integer(value, 8, "octal");
+      case "b" -> value instanceof Boolean truth ? (truth ? "1" : "0") : integer(value, 2, "binary");
       case "x" -> hex(value);
       case "X" -> hex(value).toUpperCase(Locale.ROOT);
-      case "f" -> fraction(value, number -> fixed(number, digits));
-      case "e" -> fraction(value, Formatting::scientific);
+      case "f" -> floating(value, number -> fixed(number, digits));
+      case "e" -> floating(value, Formatting::scientific);
       default -> throw new IllegalArgumentException(
-          "could not parse formatting clause: unrecognized formatting clause " + GoQuote.quote(letter));
+          "could not parse formatting clause: unrecognized formatting clause " + GoQuote.quote(verb));
     };
   }
 
-  private static String whole(Object value, int radix, String clause) {
+  private static String integer(Object value, int radix, String clause) {
     return switch (value) {
       case Long number -> Long.toString(number, radix);
       case UnsignedLong number -> number.toString(radix);
@@ -70,11 +70,11 @@ final class Formatting {
     return switch (value) {
       case String text -> HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
       case CelByteString bytes -> HexFormat.of().formatHex(bytes.toByteArray());
-      default -> whole(value, 16, "hexadecimal");
+      default -> integer(value, 16, "hexadecimal");
     };
   }
 
-  private static String fraction(Object value, Function<BigDecimal, String> finite) {
+  private static String floating(Object value, Function<BigDecimal, String> finite) {
     if (!(value instanceof Number given)) {
       throw new IllegalArgumentException("error during formatting: fixed-point and scientific clauses need a number");
     }
@@ -93,8 +93,9 @@ final class Formatting {
   private static String scientific(BigDecimal number) {
     var rounded = number.round(new MathContext(DIGITS + 1, RoundingMode.HALF_EVEN));
     int exponent = rounded.precision() - rounded.scale() - 1;
-    var raised = String.format(Locale.ROOT, "%02d", Math.abs(exponent)).chars()
+    var superscript = String.format(Locale.ROOT, "%02d", Math.abs(exponent)).chars()
         .mapToObj(digit -> String.valueOf(SUPERSCRIPTS.charAt(digit - '0'))).collect(Collectors.joining());
-    return fixed(rounded.scaleByPowerOfTen(-exponent), DIGITS) + "\u202f×\u202f10" + (exponent < 0 ? "⁻" : "") + raised;
+    return fixed(rounded.scaleByPowerOfTen(-exponent), DIGITS) + "\u202f×\u202f10" + (exponent < 0 ? "⁻" : "")
+        + superscript;
   }
 }

@@ -66,7 +66,7 @@ final class Functions {
 
   /** {@code self.name(first, second)}. */
   <A, B, C> Functions member(String name, CelType result, ValueType<A> self, ValueType<B> first, ValueType<C> second,
-      ThreeToOne<A, B, C> body) {
+      TriFunction<A, B, C> body) {
     var id = id(name, self, first, second);
     add(name, CelOverloadDecl.newMemberOverload(id, result, self.type(), first.type(), second.type()));
     bind(name, CelFunctionBinding.from(id, List.of(self.java(), first.java(), second.java()),
@@ -80,7 +80,7 @@ final class Functions {
     return this;
   }
 
-  interface ThreeToOne<A, B, C> {
+  interface TriFunction<A, B, C> {
     Object apply(A self, B first, C second);
   }
 

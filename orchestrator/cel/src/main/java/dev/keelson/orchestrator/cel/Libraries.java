@@ -47,7 +47,7 @@ final class Libraries {
       builder.addCompilerLibraries(CelExtensions.comprehensions()).addRuntimeLibraries(CelExtensions.comprehensions());
     }
     if (release.has(Feature.CEL_LISTS)) {
-      var lists = CelExtensions.lists(EnumSet.complementOf(EnumSet.copyOf(LongLists.REPLACED)));
+      var lists = CelExtensions.lists(EnumSet.complementOf(EnumSet.copyOf(BoundedListFunctions.REPLACED)));
       builder.addCompilerLibraries(lists).addRuntimeLibraries(lists);
     }
     return builder.build();
@@ -63,12 +63,12 @@ final class Libraries {
     UrlFunctions.add(functions);
     AddressFunctions.add(functions);
     FormatFunctions.add(functions);
-    AuthorityFunctions.add(functions);
+    AuthzFunctions.add(functions);
     if (release.has(Feature.CEL_SEMVER)) {
       SemverFunctions.add(functions);
     }
     if (release.has(Feature.CEL_LISTS)) {
-      LongLists.add(functions);
+      BoundedListFunctions.add(functions);
     }
     return functions;
   }

@@ -26,11 +26,12 @@ final class ListFunctions {
         .member("sum", SimpleType.DYN, LIST, ListFunctions::sum)
         .member("min", SimpleType.DYN, LIST, list -> extreme(list, "min", -1))
         .member("max", SimpleType.DYN, LIST, list -> extreme(list, "max", 1))
-        .member("indexOf", SimpleType.INT, LIST, ANY, (list, item) -> (long) places(list, item).min().orElse(-1))
-        .member("lastIndexOf", SimpleType.INT, LIST, ANY, (list, item) -> (long) places(list, item).max().orElse(-1));
+        .member("indexOf", SimpleType.INT, LIST, ANY, (list, item) -> (long) indexesOf(list, item).min().orElse(-1))
+        .member("lastIndexOf", SimpleType.INT, LIST, ANY, (list, item) -> (long) indexesOf(list, item).max()
+            .orElse(-1));
   }
 
-  private static IntStream places(List<?> list, Object item) {
+  private static IntStream indexesOf(List<?> list, Object item) {
     return IntStream.range(0, list.size()).filter(i -> Equality.same(list.get(i), item));
   }
 

@@ -28,8 +28,8 @@ record MeteredValues(CelValueProvider structs) implements CelValueProvider {
     public Object maybeUnwrap(Object value) {
       // Lists and maps that an expression has created are immutable. Those of its variables are limited by the request.
       switch (value) {
-        case ImmutableCollection<?> list -> Meter.handle(CONTAINER_ITEMS + list.size());
-        case ImmutableMap<?, ?> map -> Meter.handle(CONTAINER_ITEMS + map.size());
+        case ImmutableCollection<?> list -> Meter.countItems(CONTAINER_ITEMS + list.size());
+        case ImmutableMap<?, ?> map -> Meter.countItems(CONTAINER_ITEMS + map.size());
         default -> Meter.visit();
       }
       return value;

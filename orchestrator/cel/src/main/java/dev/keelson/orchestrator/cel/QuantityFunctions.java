@@ -67,8 +67,8 @@ final class QuantityFunctions {
   private static Quantity quantity(String text) {
     try {
       return Quantity.parse(text);
-    } catch (InvalidValue wrong) {
-      throw new IllegalArgumentException(wrong.text(), wrong);
+    } catch (InvalidValue e) {
+      throw new IllegalArgumentException(e.text(), e);
     }
   }
 }

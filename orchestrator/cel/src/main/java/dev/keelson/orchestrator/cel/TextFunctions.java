@@ -31,10 +31,10 @@ final class TextFunctions {
         .member("findAll", texts, TEXT, TEXT, (text, pattern) -> findAll(text, pattern, -1))
         .member("findAll", texts, TEXT, TEXT, INT, TextFunctions::findAll)
         .member("format", SimpleType.STRING, TEXT, LIST, Formatting::format)
-        .member("indexOf", SimpleType.INT, TEXT, TEXT, (text, part) -> place(text, text.indexOf(part)))
+        .member("indexOf", SimpleType.INT, TEXT, TEXT, (text, part) -> codePointIndex(text, text.indexOf(part)))
         .member("indexOf", SimpleType.INT, TEXT, TEXT, INT,
             (text, part, offset) -> search(text, part, offset, from -> text.indexOf(part, from)))
-        .member("lastIndexOf", SimpleType.INT, TEXT, TEXT, (text, part) -> place(text, text.lastIndexOf(part)))
+        .member("lastIndexOf", SimpleType.INT, TEXT, TEXT, (text, part) -> codePointIndex(text, text.lastIndexOf(part)))
         .member("lastIndexOf", SimpleType.INT, TEXT, TEXT, INT,
             (text, part, offset) -> search(text, part, offset, from -> text.lastIndexOf(part, from)));
   }
@@ -47,11 +47,11 @@ final class TextFunctions {
       return offset;
     }
     return offset >= text.codePointCount(0, text.length())
-        ? -1 : place(text, from.applyAsInt(text.offsetByCodePoints(0, (int) offset)));
+        ? -1 : codePointIndex(text, from.applyAsInt(text.offsetByCodePoints(0, (int) offset)));
   }
 
   /** Converts a char index to an index in code points, which CEL uses. */
-  private static long place(String text, int index) {
+  private static long codePointIndex(String text, int index) {
     return index < 0 ? -1 : text.codePointCount(0, index);
   }
 

@@ -32,8 +32,8 @@ final class UrlFunctions {
   private static Url url(String text) {
     try {
       return Url.parse(text);
-    } catch (InvalidValue wrong) {
-      throw new IllegalArgumentException("URL parse error during conversion from string: " + wrong.text(), wrong);
+    } catch (InvalidValue e) {
+      throw new IllegalArgumentException("URL parse error during conversion from string: " + e.text(), e);
     }
   }
 }

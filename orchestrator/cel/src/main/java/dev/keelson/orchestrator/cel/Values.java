@@ -35,8 +35,8 @@ public final class Values {
         var itemSchema = JSONSchemaProps.of(schema.items());
         value.forEach(item -> items.add(of(item, itemSchema)));
         yield switch (schema.xKubernetesListType().orElse("")) {
-          case "set" -> new Unordered(items, List.of());
-          case "map" -> new Unordered(items, schema.xKubernetesListMapKeys().stream()
+          case "set" -> new UnorderedList(items, List.of());
+          case "map" -> new UnorderedList(items, schema.xKubernetesListMapKeys().stream()
               .map(Identifiers::escaped).toList());
           default -> items;
         };

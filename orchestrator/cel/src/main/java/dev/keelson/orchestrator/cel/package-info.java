@@ -1,7 +1,7 @@
 /**
  * The Common Expression Language (CEL), in which users write rules for objects and selectors for devices.
  *
- * <p>Start at {@link dev.keelson.orchestrator.cel.Language}. Expressions are immutable and are evaluated on the
+ * <p>Start at {@link dev.keelson.orchestrator.cel.CelEnvironment}. Expressions are immutable and are evaluated on the
  * caller's thread. The library is loaded when the first expression is compiled.
  *
  * <p>Must not know: kinds, requests, storage.

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Short expressions whose evaluation would take all memory or time. */
 final class CostLimitTest {
-  private static final Language LANGUAGE = new Language(Set.of());
+  private static final CelEnvironment LANGUAGE = new CelEnvironment(Set.of());
 
   /** Includes garbage, so it limits the time as well. */
   private static final long ALLOCATED_BYTES_MAX = 1L << 30;

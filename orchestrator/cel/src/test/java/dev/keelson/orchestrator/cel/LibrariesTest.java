@@ -22,10 +22,10 @@ final class LibrariesTest {
       """);
   private static final Object SELF =
       Values.of(Yaml.node("{e: '', 'n': 3, l: [x, 'y'], f: [1.5], d: [9s, 1m]}"), JSONSchemaProps.of(SCHEMA));
-  private static final Language LATEST = new Language(Set.of("self"));
-  private static final Language LANGUAGE = LATEST.in(Release.V1_32);
+  private static final CelEnvironment LATEST = new CelEnvironment(Set.of("self"));
+  private static final CelEnvironment LANGUAGE = LATEST.forRelease(Release.V1_32);
 
-  private static String outcome(Language language, String text) {
+  private static String outcome(CelEnvironment language, String text) {
     Expression expression;
     try {
       expression = language.compile(text);
@@ -53,8 +53,8 @@ final class LibrariesTest {
   @CsvFileSource(resources = "newer-libraries.tsv", delimiter = '\t', quoteCharacter = '`')
   void a_library_is_available_from_its_release_on(Release since, String outcome, String expression) {
     var before = Release.parse("1." + (since.minor() - 1));
-    assertEquals("refused", outcome(LATEST.in(before), expression));
-    assertEquals(outcome, outcome(LATEST.in(since), expression));
+    assertEquals("refused", outcome(LATEST.forRelease(before), expression));
+    assertEquals(outcome, outcome(LATEST.forRelease(since), expression));
     assertEquals(outcome, outcome(LATEST, expression));
   }
 
@@ -62,6 +62,6 @@ final class LibrariesTest {
   void a_function_says_why_it_has_failed() {
     var expression = LANGUAGE.compile("url('a/b').getHost() == ''");
     assertEquals("URL parse error during conversion from string: parse \"a/b\": invalid URI for request",
-        assertThrows(BadExpression.class, () -> expression.holds(Map.of(), new Budget(Budget.RULES))).text());
+        assertThrows(BadExpression.class, () -> expression.isTrue(Map.of(), new Budget(Budget.RULES))).text());
   }
 }

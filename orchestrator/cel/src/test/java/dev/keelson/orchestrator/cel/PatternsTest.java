@@ -13,10 +13,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The patterns that are too large here are just above the limit, so that a failure does not take all memory. */
 final class PatternsTest {
-  private static final Language LANGUAGE = new Language(Set.of("self"));
+  private static final CelEnvironment LANGUAGE = new CelEnvironment(Set.of("self"));
 
   private static boolean holds(Expression expression, String self) {
-    return expression.holds(Map.of("self", self), new Budget(Budget.RULES));
+    return expression.isTrue(Map.of("self", self), new Budget(Budget.RULES));
   }
 
   @ParameterizedTest

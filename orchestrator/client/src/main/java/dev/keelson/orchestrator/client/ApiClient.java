@@ -46,14 +46,14 @@ public interface ApiClient {
   }
 
   /** Lists all matching objects, fetching as many pages as needed. */
-  ObjectPage list(ResourceType type, Selection selection);
+  ListResult list(ResourceType type, Selection selection);
 
   /**
    * Lists objects for a caller that needs only some of their fields.
    *
    * @param trimming removes unneeded fields before the next page is read, since the full list may not fit in memory
    */
-  default ObjectPage list(ResourceType type, Selection selection, Consumer<ObjectNode> trimming) {
+  default ListResult list(ResourceType type, Selection selection, Consumer<ObjectNode> trimming) {
     var page = list(type, selection);
     page.items().forEach(trimming);
     return page;
@@ -64,7 +64,7 @@ public interface ApiClient {
    *
    * @param toCached returns a frozen tree; may change its argument unless that is frozen
    */
-  default ObjectPage listForCache(ResourceType type, Selection selection, UnaryOperator<ObjectNode> toCached) {
+  default ListResult listForCache(ResourceType type, Selection selection, UnaryOperator<ObjectNode> toCached) {
     return list(type, selection, object -> {
       var cached = toCached.apply(object);
       object.removeAll().setAll(cached);
@@ -143,23 +143,23 @@ public interface ApiClient {
   }
 
   /** Returns false if the object is already gone, or if the deletion's UID precondition fails. */
-  default boolean deleteIfThere(ResourceType type, ObjectKey key, Deletion deletion) {
+  default boolean deleteIfExists(ResourceType type, ObjectKey key, Deletion deletion) {
     try {
       delete(type, key, deletion);
       return true;
     } catch (Refusal refusal) {
       // With a version, a conflict may as well mean that the same object has changed.
-      boolean isAnother = refusal.reason() == Reason.CONFLICT
+      boolean uidMismatch = refusal.reason() == Reason.CONFLICT
           && deletion.uid().isPresent() && deletion.resourceVersion().isEmpty();
-      if (refusal.reason() == Reason.NOT_FOUND || isAnother) {
+      if (refusal.reason() == Reason.NOT_FOUND || uidMismatch) {
         return false;
       }
       throw refusal;
     }
   }
 
-  default boolean deleteIfThere(ObjectType<?> type, ObjectKey key, Deletion deletion) {
-    return deleteIfThere(ResourceType.of(type), key, deletion);
+  default boolean deleteIfExists(ObjectType<?> type, ObjectKey key, Deletion deletion) {
+    return deleteIfExists(ResourceType.of(type), key, deletion);
   }
 
   /** Posts to a subresource: {@code binding}, {@code eviction}, {@code token}. */

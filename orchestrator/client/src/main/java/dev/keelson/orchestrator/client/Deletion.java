@@ -13,10 +13,10 @@ import java.util.OptionalLong;
  */
 public record Deletion(
     String policy, OptionalLong graceSeconds, Optional<String> uid, Optional<String> resourceVersion) {
-  private static final Deletion USUAL = new Deletion("", OptionalLong.empty(), Optional.empty(), Optional.empty());
+  private static final Deletion DEFAULTS = new Deletion("", OptionalLong.empty(), Optional.empty(), Optional.empty());
 
-  public static Deletion usual() {
-    return USUAL;
+  public static Deletion defaults() {
+    return DEFAULTS;
   }
 
   public static Deletion background() {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.Causes;
-import dev.keelson.orchestrator.codec.ManagedFieldsCut;
+import dev.keelson.orchestrator.codec.ManagedFieldsStripper;
 import dev.keelson.orchestrator.types.meta.v1.Status;
 import dev.keelson.orchestrator.value.frozen.FrozenTrees;
 import java.io.IOException;
@@ -14,13 +14,13 @@ import java.util.Optional;
 /** Reads the events of a watch: one line of JSON for each. */
 final class LineStream implements ChangeStream {
   private final InputStream bytes;
-  private final Lines lines;
+  private final LineSplitter lines;
   private final ObjectReader reader;
   private volatile boolean closed;
 
   LineStream(InputStream bytes, ObjectReader reader) {
     this.bytes = bytes;
-    this.lines = new Lines(bytes);
+    this.lines = new LineSplitter(bytes);
     this.reader = reader;
   }
 
@@ -30,13 +30,13 @@ final class LineStream implements ChangeStream {
       if (!lines.next() || closed) {
         return Optional.empty();
       }
-      var line = ManagedFieldsCut.ofEvent(lines.buffer(), lines.start(), lines.length());
+      var line = ManagedFieldsStripper.stripEvent(lines.buffer(), lines.start(), lines.length());
       return Optional.of(event(FrozenTrees.parse(line)));
     } catch (IOException | IllegalArgumentException broken) {
       if (closed) {
         return Optional.empty();
       }
-      throw new Unreachable("watch failed: " + Causes.ofConnection(broken), broken);
+      throw new Unreachable("watch failed: " + Causes.describeConnectionError(broken), broken);
     }
   }
 
@@ -56,7 +56,7 @@ final class LineStream implements ChangeStream {
   }
 
   /** Reads the whole body as a Status, for a watch request that failed. */
-  Status rest() {
+  Status readStatus() {
     try {
       return Status.of(reader.readTree(bytes));
     } catch (IOException broken) {

@@ -19,13 +19,13 @@ public final class MeteredTransport implements Transport {
   }
 
   @Override
-  public Answer send(Request request) {
-    return measure(request, transport::send, Answer::status);
+  public Response send(Request request) {
+    return measure(request, transport::send, Response::status);
   }
 
   @Override
-  public Flow open(Request request) {
-    return measure(request, transport::open, Flow::status);
+  public StreamingResponse open(Request request) {
+    return measure(request, transport::open, StreamingResponse::status);
   }
 
   private <T> T measure(Request request, Function<Request, T> exchange, ToIntFunction<T> statusOf) {
@@ -36,7 +36,7 @@ public final class MeteredTransport implements Transport {
       status = statusOf.applyAsInt(response);
       return response;
     } finally {
-      metrics.ended(request.method(), status, Duration.between(began, clock.instant()));
+      metrics.recordRequest(request.method(), status, Duration.between(began, clock.instant()));
     }
   }
 }

@@ -12,7 +12,7 @@ public final class PodNetworking {
   private PodNetworking() {}
 
   /** Removes everything else. Annotations and managed fields go too, because they repeat the specification. */
-  public static void retainIn(Pod pod) {
+  public static void trim(Pod pod) {
     retain(pod.metadata(), ObjectMeta.NAME_FIELD, ObjectMeta.NAMESPACE_FIELD, ObjectMeta.UID_FIELD,
         ObjectMeta.RESOURCE_VERSION_FIELD, ObjectMeta.CREATION_TIMESTAMP_FIELD, ObjectMeta.LABELS_FIELD);
     var spec = pod.spec();

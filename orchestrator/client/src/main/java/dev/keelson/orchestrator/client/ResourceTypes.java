@@ -47,7 +47,7 @@ import java.util.Set;
 
 /** The resources that programs of this project work with, each in the version that they read and write. */
 public final class ResourceTypes {
-  private static final Set<ResourceType> NAMED = new HashSet<>();
+  private static final Set<ResourceType> REGISTERED = new HashSet<>();
   private static final Set<ResourceType> NEWER = new HashSet<>();
 
   public static final ResourceType PODS = type(Pod.TYPE);
@@ -93,7 +93,7 @@ public final class ResourceTypes {
   public static final ResourceType RESOURCE_CLAIM_TEMPLATES = newer(ResourceClaimTemplate.TYPE);
   public static final ResourceType RESOURCE_SLICES = newer(ResourceSlice.TYPE);
 
-  public static final Set<ResourceType> ALL = Set.copyOf(NAMED);
+  public static final Set<ResourceType> ALL = Set.copyOf(REGISTERED);
 
   private ResourceTypes() {}
 
@@ -110,7 +110,7 @@ public final class ResourceTypes {
 
   private static ResourceType type(ObjectType<?> kind) {
     var type = ResourceType.of(kind);
-    NAMED.add(type);
+    REGISTERED.add(type);
     return type;
   }
 }

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.client.Transport.Answer;
 import dev.keelson.orchestrator.client.Transport.Request;
+import dev.keelson.orchestrator.client.Transport.Response;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
@@ -35,7 +35,7 @@ public final class RestClient implements ApiClient {
   private static final int PAGE_OBJECTS_MAX = 500;
 
   /** The size of the first page of CRDs, which often have hundreds of kilobytes each. */
-  private static final int FIRST_DEFINITIONS = 20;
+  private static final int FIRST_CRD_PAGE_SIZE = 20;
 
   /** The target size of a page. Parsed objects take ten times as much memory. */
   private static final long PAGE_BYTES = 2 << 20;
@@ -57,45 +57,45 @@ public final class RestClient implements ApiClient {
   }
 
   @Override
-  public ObjectPage list(ResourceType type, Selection selection) {
+  public ListResult list(ResourceType type, Selection selection) {
     return list(type, selection, _ -> { });
   }
 
   @Override
-  public ObjectPage list(ResourceType type, Selection selection, Consumer<ObjectNode> trimming) {
-    return pages(type, selection, Request::get, object -> {
+  public ListResult list(ResourceType type, Selection selection, Consumer<ObjectNode> trimming) {
+    return listAllPages(type, selection, Request::get, object -> {
       trimming.accept(object);
       return object;
     });
   }
 
   @Override
-  public ObjectPage listForCache(ResourceType type, Selection selection, UnaryOperator<ObjectNode> toCached) {
-    return pages(type, selection, Request::getShared, toCached);
+  public ListResult listForCache(ResourceType type, Selection selection, UnaryOperator<ObjectNode> toCached) {
+    return listAllPages(type, selection, Request::getShared, toCached);
   }
 
-  private ObjectPage pages(
+  private ListResult listAllPages(
       ResourceType type, Selection selection, Function<String, Request> get, UnaryOperator<ObjectNode> toKept) {
     var items = new ArrayList<ObjectNode>();
     var token = "";
     // Other resources fit into one page in most clusters, and further pages cost the server more.
-    long limit = type.plural().equals("customresourcedefinitions") ? FIRST_DEFINITIONS : PAGE_OBJECTS_MAX;
+    long limit = type.plural().equals("customresourcedefinitions") ? FIRST_CRD_PAGE_SIZE : PAGE_OBJECTS_MAX;
     while (true) {
       var request = get.apply(type.path(selection.namespace()) + "?limit=" + limit
           + (token.isEmpty() ? "" : "&continue=" + encode(token)) + selectors(selection));
-      var answer = transport.send(request);
-      var shared = answer.document().filter(list -> request.takesSharedTrees() && isShared(list));
-      var page = shared.orElseGet(() -> object(answer));
+      var response = transport.send(request);
+      var shared = response.document().filter(list -> request.takesSharedTrees() && isShared(list));
+      var page = shared.orElseGet(() -> object(response));
       for (var item : page.path("items")) {
-        items.add(toKept.apply(shared.isPresent() ? (ObjectNode) item : typed(type, (ObjectNode) item)));
+        items.add(toKept.apply(shared.isPresent() ? (ObjectNode) item : withTypeMeta(type, (ObjectNode) item)));
       }
       var metadata = ListMeta.of(page.path("metadata"));
       token = metadata.continueValue();
       if (token.isEmpty()) {
-        return new ObjectPage(items, metadata.resourceVersion());
+        return new ListResult(items, metadata.resourceVersion());
       }
       if (shared.isEmpty()) {
-        limit = Math.clamp(PAGE_BYTES * page.path("items").size() / answer.body().length, 1, PAGE_OBJECTS_MAX);
+        limit = Math.clamp(PAGE_BYTES * page.path("items").size() / response.body().length, 1, PAGE_OBJECTS_MAX);
       }
     }
   }
@@ -106,24 +106,24 @@ public final class RestClient implements ApiClient {
 
   @Override
   public ObjectNode create(ResourceType type, String namespace, ObjectNode object) {
-    return send(new Request("POST", type.path(namespace), JSON_TYPE, bytes(typed(type, object))));
+    return send(new Request("POST", type.path(namespace), JSON_TYPE, bytes(withTypeMeta(type, object))));
   }
 
   @Override
   public ObjectNode update(ResourceType type, ObjectNode object) {
-    return send(new Request("PUT", type.path(ObjectKey.of(object)), JSON_TYPE, bytes(typed(type, object))));
+    return send(new Request("PUT", type.path(ObjectKey.of(object)), JSON_TYPE, bytes(withTypeMeta(type, object))));
   }
 
   @Override
   public <T extends ApiObject> T updateInBatch(ObjectType<T> type, T object) {
     var resource = ResourceType.of(type);
     var target = resource.path(ObjectKey.of(object)) + "?" + IN_BATCH + "=true";
-    return type.view(send(new Request("PUT", target, JSON_TYPE, bytes(typed(resource, object.tree())))));
+    return type.view(send(new Request("PUT", target, JSON_TYPE, bytes(withTypeMeta(resource, object.tree())))));
   }
 
   @Override
   public ObjectNode updateStatus(ResourceType type, ObjectNode object) {
-    return put(type, ObjectKey.of(object), "status", typed(type, object));
+    return put(type, ObjectKey.of(object), "status", withTypeMeta(type, object));
   }
 
   @Override
@@ -138,18 +138,18 @@ public final class RestClient implements ApiClient {
 
   @Override
   public ObjectNode patch(ResourceType type, ObjectKey key, Patch patch) {
-    return send(patching(type, key, patch));
+    return send(patchRequest(type, key, patch));
   }
 
   @Override
   public void sendPatch(ResourceType type, ObjectKey key, Patch patch) {
-    var answer = transport.send(patching(type, key, patch));
-    if (answer.status() >= 300 || answer.body().length == 0 || answer.body()[0] != '{') {
-      var _ = object(answer);
+    var response = transport.send(patchRequest(type, key, patch));
+    if (response.status() >= 300 || response.body().length == 0 || response.body()[0] != '{') {
+      var _ = object(response);
     }
   }
 
-  private static Request patching(ResourceType type, ObjectKey key, Patch patch) {
+  private static Request patchRequest(ResourceType type, ObjectKey key, Patch patch) {
     var target = type.path(key) + (patch.subresource().isEmpty() ? "" : "/" + patch.subresource())
         + (patch.query().isEmpty() ? "" : "?" + patch.query());
     return new Request("PATCH", target, patch.contentType(), bytes(patch.body()));
@@ -164,14 +164,14 @@ public final class RestClient implements ApiClient {
   public ChangeStream watch(ResourceType type, Selection selection, String resourceVersion) {
     var target = type.path(selection.namespace()) + "?watch=true&allowWatchBookmarks=true&resourceVersion="
         + resourceVersion + selectors(selection);
-    var flow = transport.open(Request.get(target));
-    if (flow.changes().isPresent()) {
-      return flow.changes().get();
+    var stream = transport.open(Request.get(target));
+    if (stream.changes().isPresent()) {
+      return stream.changes().get();
     }
-    var lines = new LineStream(flow.body(), JSON.readerFor(ObjectNode.class));
-    if (flow.status() != 200) {
+    var lines = new LineStream(stream.body(), JSON.readerFor(ObjectNode.class));
+    if (stream.status() != 200) {
       try (lines) {
-        throw StatusReader.read(flow.status(), lines.rest());
+        throw StatusReader.read(stream.status(), lines.readStatus());
       }
     }
     return lines;
@@ -187,10 +187,10 @@ public final class RestClient implements ApiClient {
     return object(transport.send(request));
   }
 
-  private static ObjectNode object(Answer answer) {
-    var body = answer.document().map(AsParsed::copy).orElseGet(() -> parse(answer.status(), answer.body()));
-    if (answer.status() >= 300) {
-      throw StatusReader.read(answer.status(), Status.of(body));
+  private static ObjectNode object(Response response) {
+    var body = response.document().map(TreeNormalizer::copy).orElseGet(() -> parse(response.status(), response.body()));
+    if (response.status() >= 300) {
+      throw StatusReader.read(response.status(), Status.of(body));
     }
     return body;
   }
@@ -216,7 +216,7 @@ public final class RestClient implements ApiClient {
   }
 
   /** Sets apiVersion and kind, which list items lack and request bodies may lack. */
-  private static ObjectNode typed(ResourceType type, ObjectNode object) {
+  private static ObjectNode withTypeMeta(ResourceType type, ObjectNode object) {
     var own = FrozenTrees.isFrozen(object) ? Trees.shallowCopy(object) : object;
     return own.put("apiVersion", type.apiVersion()).put("kind", type.kind());
   }

@@ -64,19 +64,19 @@ public interface Transport {
     }
   }
 
-  final class Answer {
+  final class Response {
     private final int status;
     private final byte[] body;
     private final Optional<ObjectNode> document;
 
-    public Answer(int status, byte[] body) {
+    public Response(int status, byte[] body) {
       this.status = status;
       this.body = body;
       this.document = Optional.empty();
     }
 
     /** Wraps the response of a server in this process, which still owns the document. */
-    public Answer(int status, ObjectNode document) {
+    public Response(int status, ObjectNode document) {
       this.status = status;
       this.body = Request.EMPTY;
       this.document = Optional.of(document);
@@ -102,15 +102,15 @@ public interface Transport {
    * @param body closing it cancels the request
    * @param changes replaces the body if a server in this process passes watch events without encoding them
    */
-  record Flow(int status, InputStream body, Optional<ChangeStream> changes) {
-    public Flow(int status, InputStream body) {
+  record StreamingResponse(int status, InputStream body, Optional<ChangeStream> changes) {
+    public StreamingResponse(int status, InputStream body) {
       this(status, body, Optional.empty());
     }
   }
 
   /** Sends a request and reads the whole response. Throws {@link Unreachable} if there is none. */
-  Answer send(Request request);
+  Response send(Request request);
 
   /** Opens a streaming request, or throws {@link Unreachable}. Later reads fail with an IOException. */
-  Flow open(Request request);
+  StreamingResponse open(Request request);
 }

@@ -24,9 +24,9 @@ public final class ClientMetrics {
     }
   }
 
-  public void ended(String method, int status, Duration took) {
+  public void recordRequest(String method, int status, Duration took) {
     counts.computeIfAbsent(new Outcome(method, status), _ -> new LongAdder()).increment();
-    durations.computeIfAbsent(method, _ -> new Durations(Buckets.OF_CLIENTS)).add(took);
+    durations.computeIfAbsent(method, _ -> new Durations(Buckets.CLIENT_REQUEST)).add(took);
   }
 
   public List<Family> families() {

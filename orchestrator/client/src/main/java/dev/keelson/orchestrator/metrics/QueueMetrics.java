@@ -15,19 +15,19 @@ import java.util.concurrent.atomic.LongAdder;
 public final class QueueMetrics implements QueueObserver {
   final LongAdder adds = new LongAdder();
   final LongAdder retries = new LongAdder();
-  final Durations waiting = new Durations(Buckets.OF_QUEUES);
-  final Durations working = new Durations(Buckets.OF_QUEUES);
+  final Durations waiting = new Durations(Buckets.QUEUE);
+  final Durations working = new Durations(Buckets.QUEUE);
   private volatile Optional<WorkQueue<?>> queue = Optional.empty();
 
   QueueMetrics() {}
 
   /** Sets the queue that the gauges read. */
-  public void follow(WorkQueue<?> current) {
+  public void attach(WorkQueue<?> current) {
     queue = Optional.of(current);
   }
 
   /** Detaches the queue. Call it when the queue is closed. */
-  public void leave() {
+  public void detach() {
     queue = Optional.empty();
   }
 

@@ -35,29 +35,29 @@ public final class SchedulerMetrics {
   }
 
   /** Sets the sizes of the active, backoff and unschedulable queues, in that order. */
-  public void waiting(List<Integer> now) {
-    pending = now;
+  public void setQueueSizes(List<Integer> current) {
+    pending = current;
   }
 
-  public void leave() {
+  public void clearQueueSizes() {
     pending = List.of();
   }
 
-  public void attempted(String profile, Result result, Duration took) {
+  public void recordAttempt(String profile, Result result, Duration took) {
     var attempt = new Attempt(profile, result);
     counts.merge(attempt, 1L, Long::sum);
-    attempts.computeIfAbsent(attempt, _ -> new Durations(Buckets.OF_SCHEDULING)).add(took);
+    attempts.computeIfAbsent(attempt, _ -> new Durations(Buckets.SCHEDULING_ATTEMPT)).add(took);
   }
 
   /** Records the time that filters and scores took for a pod. */
-  public void decided(Duration took) {
-    decisions.computeIfAbsent(Map.of(), _ -> new Durations(Buckets.OF_SCHEDULING)).add(took);
+  public void recordAlgorithmTime(Duration took) {
+    decisions.computeIfAbsent(Map.of(), _ -> new Durations(Buckets.SCHEDULING_ATTEMPT)).add(took);
   }
 
   /** Records the time from a pod's entry into the queue to its binding. */
-  public void bound(int tries, Duration took) {
+  public void recordBinding(int tries, Duration took) {
     var label = tries < ATTEMPTS_MAX ? String.valueOf(tries) : ATTEMPTS_MAX + "+";
-    pods.computeIfAbsent(Map.of("attempts", label), _ -> new Durations(Buckets.OF_PODS)).add(took);
+    pods.computeIfAbsent(Map.of("attempts", label), _ -> new Durations(Buckets.POD_SCHEDULING)).add(took);
   }
 
   List<Family> families() {
@@ -71,10 +71,10 @@ public final class SchedulerMetrics {
   private Family pending() {
     return Family.labelled("scheduler_pending_pods", Kind.GAUGE,
         "Number of pending pods, by queue: active, backoff or unschedulable.", () -> {
-          var now = pending;
+          var current = pending;
           var sizes = new HashMap<Map<String, String>, Double>();
-          for (int i = 0; i < now.size(); i++) {
-            sizes.put(Map.of("queue", QUEUES.get(i)), now.get(i).doubleValue());
+          for (int i = 0; i < current.size(); i++) {
+            sizes.put(Map.of("queue", QUEUES.get(i)), current.get(i).doubleValue());
           }
           return sizes;
         });
@@ -92,9 +92,9 @@ public final class SchedulerMetrics {
   private Family durations() {
     return Family.durations("scheduler_scheduling_attempt_duration_seconds",
         "Duration of a scheduling attempt in seconds, excluding the binding.", () -> {
-          var now = new HashMap<Map<String, String>, Durations>();
-          attempts.forEach((attempt, durations) -> now.put(attempt.labels(), durations));
-          return now;
+          var current = new HashMap<Map<String, String>, Durations>();
+          attempts.forEach((attempt, durations) -> current.put(attempt.labels(), durations));
+          return current;
         });
   }
 }

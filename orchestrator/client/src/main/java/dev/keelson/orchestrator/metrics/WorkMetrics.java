@@ -42,35 +42,35 @@ public final class WorkMetrics {
 
   /** Returns the metrics, named as in client-go and kube-scheduler. */
   public List<Family> families() {
-    return Stream.of(ofQueues(), scheduler.families(), client.families(), List.of(BuildInfo.family()))
+    return Stream.of(queueFamilies(), scheduler.families(), client.families(), List.of(BuildInfo.family()))
         .flatMap(List::stream).toList();
   }
 
-  private List<Family> ofQueues() {
+  private List<Family> queueFamilies() {
     return List.of(
-        each("workqueue_depth", Kind.GAUGE, "Current depth of the work queue.", QueueMetrics::depth),
-        each("workqueue_adds_total", Kind.COUNTER, "Total number of keys added to the"
+        perQueue("workqueue_depth", Kind.GAUGE, "Current depth of the work queue.", QueueMetrics::depth),
+        perQueue("workqueue_adds_total", Kind.COUNTER, "Total number of keys added to the"
             + " queue.", queue -> queue.adds.sum()),
-        each("workqueue_retries_total", Kind.COUNTER, "Total number of keys requeued with a delay.",
+        perQueue("workqueue_retries_total", Kind.COUNTER, "Total number of keys requeued with a delay.",
             queue -> queue.retries.sum()),
-        each("workqueue_unfinished_work_seconds", Kind.GAUGE,
+        perQueue("workqueue_unfinished_work_seconds", Kind.GAUGE,
             "Total seconds of work in progress. A value that keeps growing indicates a stuck worker.",
             QueueMetrics::unfinishedSeconds),
-        each("workqueue_longest_running_processor_seconds", Kind.GAUGE,
+        perQueue("workqueue_longest_running_processor_seconds", Kind.GAUGE,
             "Seconds that the longest-running worker has spent on its current key.", QueueMetrics::longestSeconds),
         durations("workqueue_queue_duration_seconds", "Seconds that a key waits in the queue.", queue -> queue.waiting),
         durations("workqueue_work_duration_seconds", "Seconds that processing a key takes.", queue -> queue.working));
   }
 
-  private Family each(String name, Kind kind, String help, ToDoubleFunction<QueueMetrics> value) {
-    return Family.labelled(name, kind, help, () -> now(value::applyAsDouble));
+  private Family perQueue(String name, Kind kind, String help, ToDoubleFunction<QueueMetrics> value) {
+    return Family.labelled(name, kind, help, () -> byQueueName(value::applyAsDouble));
   }
 
   private Family durations(String name, String help, Function<QueueMetrics, Durations> value) {
-    return Family.durations(name, help, () -> now(value));
+    return Family.durations(name, help, () -> byQueueName(value));
   }
 
-  private <T> Map<Map<String, String>, T> now(Function<QueueMetrics, T> value) {
+  private <T> Map<Map<String, String>, T> byQueueName(Function<QueueMetrics, T> value) {
     return queues.entrySet().stream()
         .collect(Collectors.toMap(entry -> Map.of("name", entry.getKey()), entry -> value.apply(entry.getValue())));
   }

@@ -35,14 +35,14 @@ final class TypedClientTest {
   private ApiClient answering(int status, String body) {
     return new RestClient(new Transport() {
       @Override
-      public Answer send(Request request) {
+      public Response send(Request request) {
         requests.add(request.method() + " " + request.target());
-        return new Answer(status, Yaml.object(body));
+        return new Response(status, Yaml.object(body));
       }
 
       @Override
-      public Flow open(Request request) {
-        return new Flow(200, InputStream.nullInputStream());
+      public StreamingResponse open(Request request) {
+        return new StreamingResponse(200, InputStream.nullInputStream());
       }
     });
   }
@@ -58,7 +58,7 @@ final class TypedClientTest {
     client.sendPatch(Pod.TYPE, KEY, Patch.strategic(pod).status());
     client.post(Pod.TYPE, KEY, "binding", Binding.create());
     assertEquals(pod, client.put(Pod.TYPE, KEY, "resize", pod));
-    client.delete(Pod.TYPE, KEY, Deletion.usual());
+    client.delete(Pod.TYPE, KEY, Deletion.defaults());
     var path = PODS + "/a";
     assertEquals(List.of("GET " + path, "POST " + PODS, "PUT " + path, "PUT " + path + "/status", "PATCH " + path,
         "PATCH " + path + "/status", "POST " + path + "/binding", "PUT " + path + "/resize", "DELETE " + path),
@@ -68,7 +68,7 @@ final class TypedClientTest {
   @Test
   void only_expected_refusals_become_results() {
     assertEquals(Optional.empty(), answering(404, "{reason: NotFound}").find(Pod.TYPE, KEY));
-    assertFalse(answering(404, "{reason: NotFound}").deleteIfThere(Pod.TYPE, KEY, Deletion.usual()));
+    assertFalse(answering(404, "{reason: NotFound}").deleteIfExists(Pod.TYPE, KEY, Deletion.defaults()));
     assertFalse(answering(409, "{reason: AlreadyExists}").createIfAbsent(Pod.TYPE, "ns", pod));
     var forbidden = answering(403, "{}");
     assertEquals(403, assertThrows(Refusal.class, () -> forbidden.find(Pod.TYPE, KEY)).code());

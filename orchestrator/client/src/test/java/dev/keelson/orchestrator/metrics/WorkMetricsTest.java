@@ -20,8 +20,8 @@ final class WorkMetricsTest {
   @Test
   void a_queue_tells_what_waits_and_how_long_work_takes() throws InterruptedException {
     var observed = metrics.queue("job");
-    try (var queue = new WorkQueue<String>(() -> now, Backoff.USUAL, observed)) {
-      observed.follow(queue);
+    try (var queue = new WorkQueue<String>(() -> now, Backoff.DEFAULT, observed)) {
+      observed.attach(queue);
       queue.add("a");
       queue.add("a");
       queue.add("b");
@@ -38,15 +38,15 @@ final class WorkMetricsTest {
           "queue_duration_seconds_count 1", "queue_duration_seconds_sum 2", "retries_total 1",
           "unfinished_work_seconds 0", "work_duration_seconds_count 1", "work_duration_seconds_sum 3"), figures());
     }
-    observed.leave();
+    observed.detach();
     assertEquals("depth 0", figures().get(1), "who is no longer elected has nothing to do");
   }
 
   @Test
   void a_scheduler_that_does_not_run_here_has_no_figures() {
     assertEquals(List.of(), lines("scheduler_").toList());
-    metrics.scheduler().waiting(List.of(1, 0, 2));
-    metrics.scheduler().attempted("default-scheduler", Result.SCHEDULED, Duration.ofSeconds(1));
+    metrics.scheduler().setQueueSizes(List.of(1, 0, 2));
+    metrics.scheduler().recordAttempt("default-scheduler", Result.SCHEDULED, Duration.ofSeconds(1));
     assertEquals(List.of(
         "scheduler_pending_pods{queue=\"active\"} 1",
         "scheduler_pending_pods{queue=\"backoff\"} 0",
@@ -67,7 +67,7 @@ final class WorkMetricsTest {
   }
 
   private Stream<String> lines(String prefix) {
-    return new String(new Registry(metrics.families()).page(), StandardCharsets.UTF_8).lines()
+    return new String(new Registry(metrics.families()).render(), StandardCharsets.UTF_8).lines()
         .filter(line -> line.startsWith(prefix) && !line.contains("_bucket")).sorted();
   }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A kubeconfig and the files that it names, as people save them. */
 class KubeconfigFileTest {
   private static final Identity CA =
-      new Issuer(InstantSource.system(), new SecureRandom()).authority("ca", Duration.ofDays(1));
+      new Issuer(InstantSource.system(), new SecureRandom()).createCa("ca", Duration.ofDays(1));
   private static final String CONFIG = """
       current-context: x
       clusters:

@@ -47,8 +47,8 @@ public final class ControlLoop implements AutoCloseable {
   private ControlLoop(Controller controller, InstantSource clock, QueueMetrics metrics) {
     this.controller = controller;
     this.metrics = metrics;
-    this.queue = new WorkQueue<>(clock, Backoff.USUAL, metrics);
-    metrics.follow(queue);
+    this.queue = new WorkQueue<>(clock, Backoff.DEFAULT, metrics);
+    metrics.attach(queue);
   }
 
   /** Starts the loop. The workers begin when the informers have synced or the controller's sync timeout expires. */
@@ -59,7 +59,7 @@ public final class ControlLoop implements AutoCloseable {
     for (int i = 0; i < controller.workers(); i++) {
       loop.workers.add(Workers.SYSTEM.named(controller.name()).build(loop::workOnNextKey));
     }
-    var _ = loop.known(informers).thenRun(() -> loop.workers.forEach(Worker::start));
+    var _ = loop.whenSynced(informers).thenRun(() -> loop.workers.forEach(Worker::start));
     return loop;
   }
 
@@ -70,7 +70,7 @@ public final class ControlLoop implements AutoCloseable {
   @Override
   public void close() {
     queue.close();
-    metrics.leave();
+    metrics.detach();
     workers.forEach(Worker::cancel);
   }
 
@@ -80,15 +80,15 @@ public final class ControlLoop implements AutoCloseable {
       public void on(ResourceType type, Function<ObjectNode, Stream<ObjectKey>> keys) {
         on(type, (before, after) -> {
           // Some twenty such listeners run for each change of a pod, and nearly all find no key.
-          var woken = new LinkedHashSet<ObjectKey>();
-          Consumer<ObjectKey> add = woken::add;
+          var changedKeys = new LinkedHashSet<ObjectKey>();
+          Consumer<ObjectKey> add = changedKeys::add;
           if (before.isPresent()) {
             keys.apply(before.get()).forEach(add);
           }
           if (after.isPresent()) {
             keys.apply(after.get()).forEach(add);
           }
-          for (var key : woken) {
+          for (var key : changedKeys) {
             queue.add(key);
           }
         });
@@ -100,17 +100,17 @@ public final class ControlLoop implements AutoCloseable {
       }
 
       @Override
-      public void off(ResourceType type) {
-        informers.leave(type);
+      public void unwatch(ResourceType type) {
+        informers.release(type);
       }
 
       @Override
-      public void wake(ObjectKey key) {
+      public void enqueue(ObjectKey key) {
         queue.add(key);
       }
 
       @Override
-      public void wakeAfter(ObjectKey key, Duration delay) {
+      public void enqueueAfter(ObjectKey key, Duration delay) {
         queue.addAfter(key, delay);
       }
 
@@ -124,7 +124,7 @@ public final class ControlLoop implements AutoCloseable {
     };
   }
 
-  private CompletableFuture<Void> known(Informers informers) {
+  private CompletableFuture<Void> whenSynced(Informers informers) {
     var synced = informers.synced();
     return controller.syncTimeout()
         .map(syncTimeout -> synced.completeOnTimeout(null, syncTimeout.toMillis(), TimeUnit.MILLISECONDS))
@@ -137,15 +137,15 @@ public final class ControlLoop implements AutoCloseable {
       return Next.done();
     }
     try {
-      attempt(key.get());
+      process(key.get());
     } finally {
       queue.done(key.get());
     }
     return Next.now();
   }
 
-  private void attempt(ObjectKey key) {
-    switch (outcome(key)) {
+  private void process(ObjectKey key) {
+    switch (reconcileCatching(key)) {
       case Outcome.Settled() -> queue.forget(key);
       case Outcome.CheckAgainAfter(var delay) -> {
         queue.forget(key);
@@ -153,12 +153,12 @@ public final class ControlLoop implements AutoCloseable {
       }
       case Outcome.RetryWithBackoff(var cause) -> {
         queue.addAfterFailure(key);
-        report(key, cause);
+        logFailure(key, cause);
       }
     }
   }
 
-  private Outcome outcome(ObjectKey key) {
+  private Outcome reconcileCatching(ObjectKey key) {
     try {
       return controller.reconcile(key);
     } catch (RuntimeException failed) {
@@ -166,7 +166,7 @@ public final class ControlLoop implements AutoCloseable {
     }
   }
 
-  private void report(ObjectKey key, RuntimeException cause) {
+  private void logFailure(ObjectKey key, RuntimeException cause) {
     switch (cause) {
       case Refusal refusal when isStaleCache(key, refusal, queue.failures(key)) ->
           LOG.debug("{} {}: {}", controller.name(), key, refusal.text());

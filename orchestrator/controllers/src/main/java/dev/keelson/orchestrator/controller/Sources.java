@@ -17,7 +17,7 @@ public interface Sources {
   /** Enqueues the keys of both the old and the new version whenever an object of this type changes. */
   void on(ResourceType type, Function<ObjectNode, Stream<ObjectKey>> keys);
 
-  /** Registers a listener that compares both versions, and enqueues keys with {@link #wake}. */
+  /** Registers a listener that compares both versions, and enqueues keys with {@link #enqueue}. */
   void on(ResourceType type, Listener listener);
 
   default <T extends ApiObject> void on(ObjectType<T> type, Function<? super T, Stream<ObjectKey>> keys) {
@@ -29,11 +29,11 @@ public interface Sources {
   }
 
   /** Stops watching this type, and drops its cached objects. */
-  void off(ResourceType type);
+  void unwatch(ResourceType type);
 
-  void wake(ObjectKey key);
+  void enqueue(ObjectKey key);
 
-  void wakeAfter(ObjectKey key, Duration delay);
+  void enqueueAfter(ObjectKey key, Duration delay);
 
   /** Adds these keys periodically, even without changes. Call it before {@link Controller#watch} returns. */
   void every(Duration period, Supplier<Stream<ObjectKey>> keys);

@@ -232,7 +232,8 @@ class WatchCacheTest {
     var leaving = (Change) items.get(2);
     assertEquals(left, leaving.revision());
     assertEquals("{\"type\":\"DELETED\",\"object\":{\"metadata\":{\"name\":\"x\",\"resourceVersion\":\"" + left
-        + "\",\"labels\":{\"colour\":\"red\"}}}}\n", new String(leaving.as(Change.JSON_LINE), StandardCharsets.UTF_8));
+        + "\",\"labels\":{\"colour\":\"red\"}}}}\n",
+        new String(leaving.encode(Change.JSON_LINE), StandardCharsets.UTF_8));
     assertEquals(deleted, items.getLast().revision());
   }
 
@@ -244,8 +245,8 @@ class WatchCacheTest {
     Watch one = watch(cache, after(revision), Selection.all("/i/"));
     Watch other = watch(cache, after(revision), Selection.all("/i/"));
     put(kind, "/i/1");
-    assertSame(((Change) take(one, 1).getFirst()).as(Change.JSON_LINE),
-        ((Change) take(other, 1).getFirst()).as(Change.JSON_LINE));
+    assertSame(((Change) take(one, 1).getFirst()).encode(Change.JSON_LINE),
+        ((Change) take(other, 1).getFirst()).encode(Change.JSON_LINE));
   }
 
   @ParameterizedTest
@@ -280,7 +281,7 @@ class WatchCacheTest {
     Watch watch = watch(cache, new WatchQuery(new WatchQuery.Start.State(LATEST, false), Duration.ofMillis(50), false),
         Selection.all("/l/"));
     assertEquals(List.of(), watch.next());
-    assertEquals(0, cache.watchers());
+    assertEquals(0, cache.watcherCount());
   }
 
   /** As after the restart of a server. Who cannot be sure that nothing is missing has to list again. */
@@ -330,7 +331,7 @@ class WatchCacheTest {
 
   private static long delete(StoreUnderTest.Kind kind, String key) {
     long revision = store(kind).get(key).object().orElseThrow().revision();
-    return ((Swap.Made) store(kind).delete(key, revision)).revision();
+    return ((Swap.Succeeded) store(kind).delete(key, revision)).revision();
   }
 
   private WatchCache cache(StoreUnderTest.Kind kind, String prefix) {
@@ -376,7 +377,7 @@ class WatchCacheTest {
 
   private static long replace(StoreUnderTest.Kind kind, String key, String json) {
     long revision = store(kind).get(key).object().orElseThrow().revision();
-    return ((Swap.Made) store(kind).replace(key, json.getBytes(StandardCharsets.UTF_8), revision)).revision();
+    return ((Swap.Succeeded) store(kind).replace(key, json.getBytes(StandardCharsets.UTF_8), revision)).revision();
   }
 
   private static List<String> keys(Listing listing) {

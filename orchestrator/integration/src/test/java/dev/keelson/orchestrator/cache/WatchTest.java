@@ -105,7 +105,7 @@ class WatchTest {
     }
     long revision = store.currentRevision();
     assertEquals(List.of(), slow.next());
-    assertEquals(1, cache.watchers());
+    assertEquals(1, cache.watcherCount());
     assertThrows(Refusal.class, () -> watch(new WatchQuery.Start.After(revision - 19), false));
     watch(new WatchQuery.Start.After(revision), false).close();
   }
@@ -167,7 +167,7 @@ class WatchTest {
     long received = store.currentRevision();
     store.put("/registry/others/x", new byte[0]);
     watch(new WatchQuery.Start.After(received), false).close();
-    try (var filledIn = WatchCache.ofFilledIn(store, PREFIX, new EntryDecoder(FieldReader.NONE), clock)) {
+    try (var filledIn = WatchCache.withSchemaDefaults(store, PREFIX, new EntryDecoder(FieldReader.NONE), clock)) {
       var query = new WatchQuery(new WatchQuery.Start.After(received), MINUTES, false);
       var refusal = assertThrows(Refusal.class, () -> filledIn.watch(query, Selection.all(PREFIX)));
       assertEquals(Reason.EXPIRED, refusal.reason());

@@ -38,7 +38,7 @@ final class ControlLoopTest {
     @Override
     public void watch(Sources sources) {
       sources.onEach(ResourceTypes.PODS);
-      sources.wake(ObjectKey.of("anything"));
+      sources.enqueue(ObjectKey.of("anything"));
     }
 
     @Override

@@ -34,15 +34,15 @@ public final class Rounds implements Sources {
   }
 
   @Override
-  public void off(ResourceType type) {
-    informers.leave(type);
+  public void unwatch(ResourceType type) {
+    informers.release(type);
   }
 
   @Override
-  public void wake(ObjectKey key) {}
+  public void enqueue(ObjectKey key) {}
 
   @Override
-  public void wakeAfter(ObjectKey key, Duration delay) {}
+  public void enqueueAfter(ObjectKey key, Duration delay) {}
 
   @Override
   public void every(Duration period, Supplier<Stream<ObjectKey>> keys) {

@@ -84,7 +84,7 @@ final class EncryptionLiveTest {
             Long.parseLong(version));
         assertRefused(() -> admin.list(type, Selection.of("default")));
         assertRefused(() -> admin.get(type, new ObjectKey("default", "a")));
-        assertRefused(() -> admin.delete(type, new ObjectKey("default", "a"), Deletion.usual()));
+        assertRefused(() -> admin.delete(type, new ObjectKey("default", "a"), Deletion.defaults()));
 
         encryption.use(Configs.of(rule("configmaps, secrets", Configs.IDENTITY, OLD)));
         assertNotEquals(version, Metadata.resourceVersion(watch.next().orElseThrow().object()));

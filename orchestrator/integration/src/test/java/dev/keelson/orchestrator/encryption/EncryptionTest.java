@@ -18,8 +18,8 @@ import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.orchestrator.storage.ObjectStore;
-import dev.keelson.orchestrator.storage.PageAnswer;
 import dev.keelson.orchestrator.storage.PageQuery;
+import dev.keelson.orchestrator.storage.PageResult;
 import dev.keelson.orchestrator.storage.StoreChange;
 import dev.keelson.orchestrator.storage.Stored;
 import java.io.IOException;
@@ -124,9 +124,9 @@ final class EncryptionTest {
       assertTrue(objects.incompleteBefore().isAfter(Instant.EPOCH));
 
       encryption.use(Configs.of(rule("secrets", key("aesgcm", "new", 'a'), Configs.kms(socket()))));
-      assertThrows(Refusal.class, () -> HistoryRewrite.all(store));
+      assertThrows(Refusal.class, () -> HistoryRewrite.rewriteAll(store));
       kms.isBroken = false;
-      HistoryRewrite.all(store);
+      HistoryRewrite.rewriteAll(store);
       use(key("aesgcm", "new", 'a'));
       assertEquals(List.of("first"), objects.replacedValues());
     }
@@ -141,7 +141,7 @@ final class EncryptionTest {
     assertThrows(Refusal.class, () -> store.page(query));
 
     store.replace(KEY, VALUE.getBytes(UTF_8), first);
-    assertEquals(new PageAnswer.Compacted(), store.page(query));
+    assertEquals(new PageResult.Compacted(), store.page(query));
     try (var watch = store.watch(SECRETS, first)) {
       assertInstanceOf(StoreChange.Compacted.class, watch.next(Duration.ofMinutes(1)).orElseThrow());
     }
@@ -183,7 +183,7 @@ final class EncryptionTest {
 
       use(IDENTITY); // forgets the seeds, like a restart
       use(Configs.kms(socket()));
-      assertEquals(3, ((PageAnswer.Page) store.page(PageQuery.first(SECRETS, 0))).objects().size());
+      assertEquals(3, ((PageResult.Page) store.page(PageQuery.first(SECRETS, 0))).objects().size());
       assertEquals(2, kms.decryptions.get());
     }
   }

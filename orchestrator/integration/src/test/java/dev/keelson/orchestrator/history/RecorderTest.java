@@ -95,11 +95,11 @@ final class RecorderTest {
       assertFalse(objects.entries().isEmpty());
       assertTrue(maps.remove(created.getFirst()).isPresent());
       assertTrue(new RecordedObjects(remote, USUAL).of("configmaps").remove(created.getLast()).isPresent());
-      while (remote.hasSpare(0)) {
+      while (remote.hasSpareQuota(0)) {
         assertTrue(patience.lasts(), "an external store reports that it is nearly full");
       }
       assertEquals(OptionalLong.of(4_000_000), remote.quotaBytes());
-      objects.trimmer.round();
+      objects.trimmer.trimOnce();
       assertEquals(List.of(), objects.entries());
     }
   }

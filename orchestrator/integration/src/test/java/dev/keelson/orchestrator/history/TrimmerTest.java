@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.MemoryStore;
-import dev.keelson.orchestrator.storage.PageAnswer;
 import dev.keelson.orchestrator.storage.PageQuery;
+import dev.keelson.orchestrator.storage.PageResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,18 +23,18 @@ final class TrimmerTest {
   void entries_expire_and_a_round_without_work_writes_nothing() {
     var objects = new RecordedObjects(store, USUAL);
     var start = objects.now.get();
-    objects.trimmer.round();
+    objects.trimmer.trimOnce();
     var maps = objects.of("configmaps");
     var second = maps.replace(object("a", "2"), maps.create(object("a", "1"))).orElseThrow();
     objects.pass(Duration.ofMinutes(59));
     maps.remove(second);
     long revision = store.currentRevision();
-    objects.trimmer.round();
+    objects.trimmer.trimOnce();
     assertEquals(revision, store.currentRevision());
     assertEquals(Optional.of(start), objects.log.since());
 
     objects.pass(Duration.ofMinutes(2));
-    objects.trimmer.round();
+    objects.trimmer.trimOnce();
     assertEquals(List.of("2"), objects.replacedValues());
     assertEquals(List.of(1L, 1L), List.of(store.count(HistoryKey.CHANGES), store.count(HistoryKey.OBJECTS)));
     assertEquals(Optional.of(start.plusSeconds(1)), objects.log.since());
@@ -50,7 +50,7 @@ final class TrimmerTest {
     for (int i = 1; i <= 6; i++) {
       List.of(trimming, other).forEach(each -> each.pass(Duration.ofSeconds(5)));
       object = maps.replace(object("a", String.valueOf(i).repeat(10_000)), object).orElseThrow();
-      trimming.trimmer.round();
+      trimming.trimmer.trimOnce();
     }
     assertEquals(List.of('3', '4', '5'), trimming.replacedValues().stream().map(value -> value.charAt(0)).toList());
   }
@@ -63,7 +63,7 @@ final class TrimmerTest {
       late.of("secrets").create(object(name, "1"));
       objects.of("configmaps").create(object(name, "1"));
       objects.pass(Duration.ofMinutes(2));
-      objects.trimmer.round();
+      objects.trimmer.trimOnce();
       assertEquals(List.of(), objects.entries());
     }
   }
@@ -73,7 +73,7 @@ final class TrimmerTest {
     var objects = new RecordedObjects(store, USUAL);
     objects.of("configmaps").create(object("a", "1"));
     store.setDiskShort(true);
-    assertThrows(Refusal.class, objects.trimmer::round);
+    assertThrows(Refusal.class, objects.trimmer::trimOnce);
     assertEquals(1, objects.entries().size());
   }
 
@@ -85,20 +85,20 @@ final class TrimmerTest {
     }
     long before = store.currentRevision();
     objects.pass(Duration.ofHours(2));
-    objects.trimmer.round();
+    objects.trimmer.trimOnce();
     var counts = LongStream.rangeClosed(before, store.currentRevision())
         .mapToObj(revision -> store.page(new PageQuery(HistoryKey.OBJECTS, HistoryKey.OBJECTS, 0, revision)))
-        .map(page -> ((PageAnswer.Page) page).objects().size()).distinct().toList();
+        .map(page -> ((PageResult.Page) page).objects().size()).distinct().toList();
     assertEquals(List.of(7, 5, 3, 1, 0), counts);
   }
 
   @Test
   void turning_the_history_off_deletes_it() {
     var before = new RecordedObjects(store, USUAL);
-    before.trimmer.round();
+    before.trimmer.trimOnce();
     before.of("configmaps").remove(before.of("configmaps").create(object("a", "1")));
     var off = new RecordedObjects(store, RecordedObjects.OFF);
-    off.trimmer.round();
+    off.trimmer.trimOnce();
     off.of("configmaps").create(object("b", "1"));
     assertEquals(0, store.count(HistoryKey.ROOT));
   }

@@ -120,8 +120,8 @@ final class AggregationLiveTest {
       assertTrue(document.path("definitions").has("com.example.extra.v1.Part"));
       assertFalse(document.path("definitions").has("com.example.other.Thing"), "nothing there needs it");
     }
-    api.admin().delete(SERVICES, new ObjectKey("", "v1.extra.example.com"), Deletion.usual());
-    api.admin().delete(ResourceTypes.SERVICES, new ObjectKey("default", "extra"), Deletion.usual());
+    api.admin().delete(SERVICES, new ObjectKey("", "v1.extra.example.com"), Deletion.defaults());
+    api.admin().delete(ResourceTypes.SERVICES, new ObjectKey("default", "extra"), Deletion.defaults());
   }
 
   @Test
@@ -143,8 +143,8 @@ final class AggregationLiveTest {
     assertEquals(Reason.SERVICE_UNAVAILABLE, assertThrows(Refusal.class,
         () -> admin.read(ROOT + "/namespaces/default/things/a")).reason());
     await("v1.extra.example.com", "False FailedDiscoveryCheck");
-    admin.delete(SERVICES, new ObjectKey("", "v1.extra.example.com"), Deletion.usual());
-    admin.delete(ResourceTypes.SERVICES, new ObjectKey("default", "extra"), Deletion.usual());
+    admin.delete(SERVICES, new ObjectKey("", "v1.extra.example.com"), Deletion.defaults());
+    admin.delete(ResourceTypes.SERVICES, new ObjectKey("default", "extra"), Deletion.defaults());
   }
 
   @Test
@@ -192,7 +192,7 @@ final class AggregationLiveTest {
     await("v1beta1.metrics.k8s.io", "False ServiceNotFound");
     assertEquals(Reason.SERVICE_UNAVAILABLE, assertThrows(Refusal.class,
         () -> admin.read("/apis/metrics.k8s.io/v1beta1/nodes")).reason());
-    admin.delete(SERVICES, new ObjectKey("", "v1beta1.metrics.k8s.io"), Deletion.usual());
+    admin.delete(SERVICES, new ObjectKey("", "v1beta1.metrics.k8s.io"), Deletion.defaults());
     var patience = new Patience();
     while (!groups().contains("metrics.k8s.io")) {
       assertTrue(patience.lasts(), "never back");

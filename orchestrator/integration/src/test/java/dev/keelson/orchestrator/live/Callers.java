@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.live;
 
-import dev.keelson.orchestrator.pki.CertificateForm;
+import dev.keelson.orchestrator.pki.CertificateSpec;
 import dev.keelson.orchestrator.pki.ClusterKeys;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.PkiLimits;
@@ -36,9 +36,9 @@ public final class Callers implements AutoCloseable {
   /** @param port of another server on this machine, which has the API server's certificate */
   public Callers(LiveApi api, int port) throws IOException, GeneralSecurityException {
     this.port = port;
-    var form = CertificateForm.client("kubernetes-admin", List.of("system:masters"), PkiLimits.LIFETIME);
+    var form = CertificateSpec.client("kubernetes-admin", List.of("system:masters"), PkiLimits.LIFETIME);
     var issuer = new Issuer(InstantSource.system(), new SecureRandom());
-    var identity = issuer.identity(api.keys().signer().orElseThrow(), form);
+    var identity = issuer.issue(api.keys().signer().orElseThrow(), form);
     var store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
     store.setKeyEntry("own", identity.key(), new char[0], identity.chain().toArray(X509Certificate[]::new));

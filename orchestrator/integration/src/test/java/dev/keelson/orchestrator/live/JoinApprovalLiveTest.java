@@ -73,7 +73,7 @@ final class JoinApprovalLiveTest {
   }
 
   private static JsonNode decision(String user, String node) {
-    var pem = NodeCredentials.apply(node).pem().getBytes(StandardCharsets.US_ASCII);
+    var pem = NodeCredentials.createCsr(node).pem().getBytes(StandardCharsets.US_ASCII);
     var key = ObjectKey.of(api.user(user).create(REQUESTS, "", Yaml.object("{metadata: {generateName: node-}, spec: {"
         + "signerName: kubernetes.io/kube-apiserver-client-kubelet, usages: [digital signature, client auth], request: "
         + Base64.getEncoder().encodeToString(pem) + "}}")));
@@ -105,7 +105,7 @@ final class JoinApprovalLiveTest {
 
   private static ObjectKey requestServing(String user, String node, String host, String address) {
     var names = new ServingNames(List.of(host), List.of(InetAddress.ofLiteral(address)));
-    var pem = NodeCredentials.apply(node, names).pem().getBytes(StandardCharsets.US_ASCII);
+    var pem = NodeCredentials.createCsr(node, names).pem().getBytes(StandardCharsets.US_ASCII);
     return ObjectKey.of(api.user(user).create(REQUESTS, "", Yaml.object("{metadata: {generateName: csr-}, spec: {"
         + "signerName: kubernetes.io/kubelet-serving, usages: [digital signature, server auth], request: "
         + Base64.getEncoder().encodeToString(pem) + "}}")));

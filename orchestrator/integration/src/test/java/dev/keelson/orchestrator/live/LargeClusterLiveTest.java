@@ -87,7 +87,7 @@ final class LargeClusterLiveTest {
     assertEquals(List.of("mine"), names(own));
     assertEquals(List.of("waiting"), names(Selection.ofFields("spec.nodeName=")));
     try (var changes = client.watch(ResourceTypes.PODS, own, client.list(ResourceTypes.PODS, own).resourceVersion())) {
-      client.delete(Pod.TYPE, new ObjectKey("default", "other"), Deletion.usual().graceSeconds(0));
+      client.delete(Pod.TYPE, new ObjectKey("default", "other"), Deletion.defaults().graceSeconds(0));
       client.post(ResourceTypes.PODS, new ObjectKey("default", "waiting"), "binding",
           Yaml.object("{apiVersion: v1, kind: Binding, metadata: {name: waiting}, target: {name: n1}}"));
       var bound = changes.next().orElseThrow();

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.live;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.orchestrator.admission.plugin.Choice;
+import dev.keelson.orchestrator.admission.plugin.PluginFlags;
 import dev.keelson.orchestrator.audit.trail.AuditSettings;
 import dev.keelson.orchestrator.authn.ProxyHeaders;
 import dev.keelson.orchestrator.client.ApiClient;
@@ -146,9 +146,10 @@ public final class LiveApi implements AutoCloseable {
 
   private static ApiSettings settings(int port, AddressPolicy addressPolicy, HistorySettings history) {
     return new ApiSettings(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), "127.0.0.1:6443",
-        "10.96.0.0/12", "30000-32767", Choice.USUAL, new AccessSettings("https://kubernetes.default.svc.cluster.local",
-            Optional.empty(), true, List.of("Node", "RBAC"), Optional.empty(), true, ProxyHeaders.USUAL),
-        RuntimeConfig.USUAL, FlowSettings.USUAL, NodeTrust.USUAL, addressPolicy, AuditSettings.NONE,
+        "10.96.0.0/12", "30000-32767", PluginFlags.DEFAULT,
+        new AccessSettings("https://kubernetes.default.svc.cluster.local",
+            Optional.empty(), true, List.of("Node", "RBAC"), Optional.empty(), true, ProxyHeaders.DEFAULT),
+        RuntimeConfig.DEFAULT, FlowSettings.DEFAULT, NodeTrust.DEFAULT, addressPolicy, AuditSettings.NONE,
         history, true, Map::of);
   }
 

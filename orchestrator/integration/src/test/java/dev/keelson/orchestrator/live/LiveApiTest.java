@@ -53,13 +53,13 @@ final class LiveApiTest {
       assertEquals("{\"a\":\"1\",\"b\":\"2\"}", patched.path("data").toString());
       assertTrue(client.list(ResourceTypes.CONFIG_MAPS, Selection.of("default")).items().stream()
           .anyMatch(each -> Metadata.name(each).equals("c")));
-      var same = Deletion.usual().ifUid(Metadata.uid(patched));
-      assertFalse(client.deleteIfThere(ResourceTypes.CONFIG_MAPS, key, Deletion.usual().ifUid("another")));
-      assertEquals(Reason.CONFLICT, assertThrows(Refusal.class, () -> client.deleteIfThere(
+      var same = Deletion.defaults().ifUid(Metadata.uid(patched));
+      assertFalse(client.deleteIfExists(ResourceTypes.CONFIG_MAPS, key, Deletion.defaults().ifUid("another")));
+      assertEquals(Reason.CONFLICT, assertThrows(Refusal.class, () -> client.deleteIfExists(
           ResourceTypes.CONFIG_MAPS, key, same.ifVersion(Metadata.resourceVersion(read)))).reason());
       assertEquals(Optional.of(patched), client.find(ResourceTypes.CONFIG_MAPS, key));
-      assertTrue(client.deleteIfThere(ResourceTypes.CONFIG_MAPS, key, same));
-      assertFalse(client.deleteIfThere(ResourceTypes.CONFIG_MAPS, key, same));
+      assertTrue(client.deleteIfExists(ResourceTypes.CONFIG_MAPS, key, same));
+      assertFalse(client.deleteIfExists(ResourceTypes.CONFIG_MAPS, key, same));
       assertEquals(Optional.empty(), client.find(ResourceTypes.CONFIG_MAPS, key));
       assertEquals(Reason.NOT_FOUND,
           assertThrows(Refusal.class, () -> client.get(ResourceTypes.CONFIG_MAPS, key)).reason());
@@ -111,7 +111,7 @@ final class LiveApiTest {
       await(seen, "default/before is there");
       api.admin().create(ResourceTypes.CONFIG_MAPS, "default", configMap("after"));
       await(seen, "default/after is there");
-      api.admin().delete(ResourceTypes.CONFIG_MAPS, new ObjectKey("default", "before"), Deletion.usual());
+      api.admin().delete(ResourceTypes.CONFIG_MAPS, new ObjectKey("default", "before"), Deletion.defaults());
       await(seen, "default/before is gone");
     }
   }

@@ -113,7 +113,7 @@ final class RightsTest {
   @Test
   void the_table_has_every_resource_and_subresource() throws IOException {
     var listed = expected().stream().map(line -> line.get(1).replaceFirst("^\\*?:?", "")).collect(Collectors.toSet());
-    var served = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL).all().flatMap(resource -> {
+    var served = Registry.builtIn(Schema.load(), RuntimeConfig.DEFAULT).all().flatMap(resource -> {
       var name = (resource.group().isEmpty() ? "" : resource.group() + ":") + resource.plural();
       return Stream.concat(Stream.of(name), resource.subresources().stream().map(part -> name + "/" + part));
     });
@@ -125,7 +125,7 @@ final class RightsTest {
   void who_has_no_role_is_authorized_for_nothing() throws Exception {
     var past = new ArrayList<String>();
     try (var api = LiveApi.start(directory); var callers = new Callers(api)) {
-      for (var resource : Registry.builtIn(Schema.load(), RuntimeConfig.USUAL).all().toList()) {
+      for (var resource : Registry.builtIn(Schema.load(), RuntimeConfig.DEFAULT).all().toList()) {
         for (var request : Desired.all(resource)) {
           for (var user : List.of("", "ursula")) {
             int status = callers.status(user, request.method(), request.target(), request.body());

@@ -28,6 +28,6 @@ public final class States {
   }
 
   public static boolean isEnded(JsonNode pod) {
-    return PodPhases.isEnded(Pod.of(pod));
+    return PodPhases.isTerminal(Pod.of(pod));
   }
 }

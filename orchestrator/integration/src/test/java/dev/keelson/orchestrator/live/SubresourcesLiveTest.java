@@ -85,7 +85,7 @@ final class SubresourcesLiveTest {
   }
 
   private static ObjectKey signingRequest() {
-    var pem = NodeCredentials.apply("n").pem().getBytes(StandardCharsets.US_ASCII);
+    var pem = NodeCredentials.createCsr("n").pem().getBytes(StandardCharsets.US_ASCII);
     return create(REQUESTS, "",
         "{signerName: a.io/b, usages: [client auth], request: " + Base64.getEncoder().encodeToString(pem) + "}");
   }

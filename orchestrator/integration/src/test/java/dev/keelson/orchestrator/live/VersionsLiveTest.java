@@ -192,7 +192,7 @@ final class VersionsLiveTest {
       assertEquals("v1", request.path("kind").path("version").asText());
       assertEquals("v1beta1", request.path("requestKind").path("version").asText());
       assertEquals("example.com/v1", request.path("object").path("apiVersion").asText());
-      api.admin().delete(WEBHOOKS, new ObjectKey("", "things"), Deletion.usual());
+      api.admin().delete(WEBHOOKS, new ObjectKey("", "things"), Deletion.defaults());
     }
   }
 }

@@ -68,7 +68,7 @@ final class WebhooksLiveTest {
     try {
       api.admin().create(type, "default", object);
       api.admin().delete(type, new ObjectKey("default", object.path("metadata").path("name").asText()),
-          Deletion.usual());
+          Deletion.defaults());
       return true;
     } catch (Refusal refused) {
       return false;
@@ -76,7 +76,7 @@ final class WebhooksLiveTest {
   }
 
   private static void forget(String name) {
-    api.admin().delete(WEBHOOKS, new ObjectKey("", name), Deletion.usual());
+    api.admin().delete(WEBHOOKS, new ObjectKey("", name), Deletion.defaults());
   }
 
   private static ObjectNode map(String name) {
@@ -168,7 +168,7 @@ final class WebhooksLiveTest {
         var lease = admin.create(ResourceTypes.LEASES, namespace, map("l"));
         admin.update(ResourceTypes.LEASES, lease.set("spec", Yaml.node("{holderIdentity: me}")));
       }
-      admin.delete(WEBHOOKS, new ObjectKey("", "all"), Deletion.usual());
+      admin.delete(WEBHOOKS, new ObjectKey("", "all"), Deletion.defaults());
     }
   }
 

@@ -17,7 +17,7 @@ import ch.qos.logback.core.read.ListAppender;
 import com.sun.net.httpserver.HttpServer;
 import dev.keelson.base.Sha256;
 import dev.keelson.orchestrator.fixture.Patience;
-import dev.keelson.orchestrator.pki.CertificateForm;
+import dev.keelson.orchestrator.pki.CertificateSpec;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.serving.http.tls.KeyStores;
@@ -238,7 +238,7 @@ final class ConsoleSessionTest {
   void a_session_ends_with_its_certificate() throws Exception {
     var keys = api.keys();
     var identity = new Issuer(clock, new SecureRandom())
-        .identity(keys.signer().orElseThrow(), CertificateForm.client("carol", List.of("ops"), Duration.ofHours(1)));
+        .issue(keys.signer().orElseThrow(), CertificateSpec.client("carol", List.of("ops"), Duration.ofHours(1)));
     var tls = SSLContext.getInstance("TLS");
     tls.init(KeyStores.presenting(identity.key(), identity.chain()),
         new TrustManager[] {KnownAuthorities.orSystem(keys.rootAuthorities())}, null);

@@ -61,7 +61,7 @@ final class FakeProvider implements AutoCloseable {
   private volatile CompletableFuture<Boolean> resumed = CompletableFuture.completedFuture(true);
 
   FakeProvider(Path directory) throws Exception {
-    var identity = NodeCredentials.serving(new Issuer(InstantSource.system(), new SecureRandom()), "provider",
+    var identity = NodeCredentials.selfSigned(new Issuer(InstantSource.system(), new SecureRandom()), "provider",
         new ServingNames(List.of(), List.of(InetAddress.getLoopbackAddress())), PkiLimits.LIFETIME);
     authority = Files.writeString(directory.resolve("idp.crt"), Certificates.pem(List.of(identity.chain().getLast())));
     kubeconfig = Files.writeString(directory.resolve("hook.conf"), """

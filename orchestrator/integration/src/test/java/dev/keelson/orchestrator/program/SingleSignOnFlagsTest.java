@@ -13,7 +13,7 @@ import com.nimbusds.jose.PlainObject;
 import com.nimbusds.jose.crypto.MACSigner;
 import dev.keelson.base.GoQuote;
 import dev.keelson.base.TextFile;
-import dev.keelson.orchestrator.authn.Tokens;
+import dev.keelson.orchestrator.authn.TokenChain;
 import dev.keelson.orchestrator.authn.WebhookTokens;
 import dev.keelson.orchestrator.authn.oidc.AuthenticationConfig;
 import dev.keelson.orchestrator.authn.oidc.OidcTokens;
@@ -274,7 +274,7 @@ final class SingleSignOnFlagsTest {
 
   @Test
   void a_guest_of_the_token_webhook_is_not_in_the_group_of_authenticated_users() throws IOException {
-    var tokens = new Tokens(List.of(tokenWebhook()));
+    var tokens = new TokenChain(List.of(tokenWebhook()));
     Map.of("username: 'system:anonymous'", false, "username: guest, groups: ['system:unauthenticated']", false,
         "username: bob", true).forEach((user, expected) -> {
           provider.status = "{authenticated: true, user: {" + user + "}}";

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.api.etcd.RunningMember;
 import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.Yaml;
-import dev.keelson.orchestrator.program.store.StorePages;
+import dev.keelson.orchestrator.program.store.StoreEndpoints;
 import dev.keelson.orchestrator.storage.StoreUnderTest;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -36,7 +36,7 @@ final class StorePagesTest {
     member = StoreUnderTest.member(directory.resolve("member"));
     api = new AuditedApi(Files.createDirectory(directory.resolve("api")), "rules: [{level: Metadata}]",
         "--audit-log-mode=blocking");
-    StorePages.addTo(api.routes(), member);
+    StoreEndpoints.addTo(api.routes(), member);
   }
 
   @AfterAll

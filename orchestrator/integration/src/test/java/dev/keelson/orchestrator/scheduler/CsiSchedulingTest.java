@@ -58,7 +58,7 @@ final class CsiSchedulingTest {
     capacity("a", "capacity: 5Gi");
     cluster.await("a is selected", () -> selected().equals("a"));
 
-    client.delete(CSI_STORAGE_CAPACITIES, new ObjectKey("default", "a"), Deletion.usual());
+    client.delete(CSI_STORAGE_CAPACITIES, new ObjectKey("default", "a"), Deletion.defaults());
     client.patch(CSI_STORAGE_CAPACITIES, new ObjectKey("default", "b"),
         Patch.merge(Yaml.node("maximumVolumeSize: 9Gi")));
     client.patch(PERSISTENT_VOLUME_CLAIMS, CLAIM,
@@ -91,14 +91,14 @@ final class CsiSchedulingTest {
         {apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration,
          profiles: [{pluginConfig: [{name: VolumeBinding, args: {bindTimeoutSeconds: 0}}]}]}"""))));
     cluster.await("no place", () -> cluster.condition("p").contains("2 node(s) exceed max volume count"));
-    client.delete(ResourceTypes.VOLUME_ATTACHMENTS, ObjectKey.of("b"), Deletion.usual());
+    client.delete(ResourceTypes.VOLUME_ATTACHMENTS, ObjectKey.of("b"), Deletion.defaults());
     cluster.await("timeout", () -> cluster.hasEvent("p", "FailedScheduling", FAILED + "context deadline exceeded"));
     assertEquals("b", selected());
   }
 
   @Test
   void a_claim_counts_towards_the_limit_of_its_node_at_every_step_of_its_binding() throws InterruptedException {
-    client.delete(ResourceTypes.NODES, ObjectKey.of("b"), Deletion.usual());
+    client.delete(ResourceTypes.NODES, ObjectKey.of("b"), Deletion.defaults());
     client.create(ResourceTypes.CSI_NODES, "", Yaml.object(
         "{metadata: {name: a}, spec: {drivers: [{name: example.com, nodeID: n, allocatable: {count: 1}}]}}"));
     cluster.startScheduler(1);

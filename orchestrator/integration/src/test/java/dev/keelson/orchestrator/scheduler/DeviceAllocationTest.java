@@ -138,7 +138,7 @@ final class DeviceAllocationTest {
   void a_new_class_counts_only_from_the_next_attempt() throws InterruptedException {
     try (var cluster = new SmallCluster(directory);
         var informers = new InformerPool(cluster.admin(), new SplittableRandom(1)).open()) {
-      var devices = new InformedDevices(informers, InstantSource.system());
+      var devices = new CachedDevices(informers, InstantSource.system());
       assertEquals(List.of(), devices.classes());
       deviceClass(cluster);
       cluster.await("the class is cached", () -> !informers.of(ResourceTypes.DEVICE_CLASSES).all().isEmpty());

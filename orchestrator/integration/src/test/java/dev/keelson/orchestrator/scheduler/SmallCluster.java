@@ -57,7 +57,7 @@ final class SmallCluster implements AutoCloseable {
 
   /** What the scheduler tells Prometheus of itself. */
   String figures() {
-    return new String(new Registry(metrics.families()).page(), StandardCharsets.UTF_8);
+    return new String(new Registry(metrics.families()).render(), StandardCharsets.UTF_8);
   }
 
   ApiClient admin() {
@@ -71,7 +71,7 @@ final class SmallCluster implements AutoCloseable {
 
   /** @param first hears of each event before it is written */
   LiveScheduler startScheduler(long seed, EventRecorder first) {
-    return startScheduler(seed, first, SchedulerConfiguration.usual());
+    return startScheduler(seed, first, SchedulerConfiguration.defaults());
   }
 
   LiveScheduler startScheduler(long seed, EventRecorder first, SchedulerConfiguration configuration) {
@@ -112,7 +112,7 @@ final class SmallCluster implements AutoCloseable {
   }
 
   void delete(String pod) {
-    admin.delete(ResourceTypes.PODS, new ObjectKey("default", pod), Deletion.usual().graceSeconds(0));
+    admin.delete(ResourceTypes.PODS, new ObjectKey("default", pod), Deletion.defaults().graceSeconds(0));
   }
 
   ObjectNode pod(String name) {

@@ -70,7 +70,7 @@ final class SessionsTest {
         .forEach(i -> store.put("/registry/keelson/console/sessions/" + i, new byte[0]));
     var _ = sessions.create(user("ada"), TOKEN, "key");
     assertEquals(429, assertThrows(Refusal.class, () -> sessions.create(user("bob"), TOKEN, "key")).code());
-    assertTrue(sessions.find(sessions.create(user("root").and(Names.MASTERS), TOKEN, "key")).isPresent());
+    assertTrue(sessions.find(sessions.create(user("root").withGroup(Names.MASTERS), TOKEN, "key")).isPresent());
   }
 
   @Test

@@ -14,30 +14,30 @@ class CompactorTest {
 
   @Test
   void history_is_given_up_one_round_after_it_was_made() {
-    Compactor compactor = Compactor.byHand(store);
+    Compactor compactor = Compactor.withoutWorker(store);
     long first = put();
-    compactor.round();
+    compactor.compactOnce();
     long second = put();
-    compactor.round();
-    assertInstanceOf(PageAnswer.Compacted.class, at(first));
-    assertInstanceOf(PageAnswer.Page.class, at(second));
-    compactor.round();
-    assertInstanceOf(PageAnswer.Compacted.class, at(second));
+    compactor.compactOnce();
+    assertInstanceOf(PageResult.Compacted.class, at(first));
+    assertInstanceOf(PageResult.Page.class, at(second));
+    compactor.compactOnce();
+    assertInstanceOf(PageResult.Compacted.class, at(second));
   }
 
   @Test
   void of_several_one_compacts_in_a_round_and_the_others_take_note() {
-    Compactor one = Compactor.byHand(store);
-    Compactor other = Compactor.byHand(store);
-    one.round();
+    Compactor one = Compactor.withoutWorker(store);
+    Compactor other = Compactor.withoutWorker(store);
+    one.compactOnce();
     long key = store.get(Compactor.KEY).object().orElseThrow().revision();
-    other.round();
+    other.compactOnce();
     assertEquals(key, store.get(Compactor.KEY).object().orElseThrow().revision());
     put();
     long between = store.currentRevision();
-    other.round();
-    one.round();
-    assertInstanceOf(PageAnswer.Page.class, at(between));
+    other.compactOnce();
+    one.compactOnce();
+    assertInstanceOf(PageResult.Page.class, at(between));
     assertEquals(String.valueOf(key), text(store.get(Compactor.KEY).object().orElseThrow()));
   }
 
@@ -47,9 +47,9 @@ class CompactorTest {
     long first = put();
     try (var _ = Compactor.start(store, workers)) {
       workers.advance(Compactor.INTERVAL.multipliedBy(2).minusSeconds(1));
-      assertInstanceOf(PageAnswer.Page.class, at(first));
+      assertInstanceOf(PageResult.Page.class, at(first));
       workers.advance(Duration.ofSeconds(1));
-      assertInstanceOf(PageAnswer.Compacted.class, at(first));
+      assertInstanceOf(PageResult.Compacted.class, at(first));
     }
     assertTrue(workers.isIdle());
   }
@@ -58,7 +58,7 @@ class CompactorTest {
     return store.put("/registry/x", new byte[] {1});
   }
 
-  private PageAnswer at(long revision) {
+  private PageResult at(long revision) {
     return store.page(new PageQuery("/registry/", "/registry/", 0, revision));
   }
 

@@ -124,8 +124,8 @@ public final class MemoryStore implements ObjectStore {
   }
 
   @Override
-  public Found get(String key) {
-    return guarded(() -> new Found(newest(key), revision));
+  public GetResult get(String key) {
+    return guarded(() -> new GetResult(newest(key), revision));
   }
 
   @Override
@@ -150,12 +150,12 @@ public final class MemoryStore implements ObjectStore {
   }
 
   @Override
-  public boolean isDiskShort() {
+  public boolean isDiskNearlyFull() {
     return diskShort;
   }
 
   @Override
-  public boolean hasSpare(int bytes) {
+  public boolean hasSpareQuota(int bytes) {
     return !diskShort;
   }
 
@@ -168,22 +168,22 @@ public final class MemoryStore implements ObjectStore {
   }
 
   @Override
-  public PageAnswer page(PageQuery query) {
+  public PageResult page(PageQuery query) {
     return guarded(() -> {
       if (refusals > 0) {
         refusals--;
         throw Refusals.unavailable("etcdserver: no leader");
       }
       if (query.revision() > revision) {
-        return new PageAnswer.Future();
+        return new PageResult.Future();
       }
       if (query.revision() != 0 && query.revision() < compactedTo) {
-        return new PageAnswer.Compacted();
+        return new PageResult.Compacted();
       }
       List<Stored> all = current(query.revision() == 0 ? revision : query.revision())
           .tailMap(query.from()).values().stream().filter(object -> object.key().startsWith(query.prefix())).toList();
       int limit = query.limit() == 0 ? Limits.PAGE_ROWS : query.limit();
-      return new PageAnswer.Page(all.stream().limit(limit).toList(), revision, all.size() > limit, all.size());
+      return new PageResult.Page(all.stream().limit(limit).toList(), revision, all.size() > limit, all.size());
     });
   }
 
@@ -223,11 +223,11 @@ public final class MemoryStore implements ObjectStore {
     return guarded(() -> {
       Optional<Stored> now = newest(key);
       if (now.map(Stored::revision).orElse(0L) != expectedRevision) {
-        return new Swap.Lost(now);
+        return new Swap.Conflict(now);
       }
       attachments.forEach(each -> history.add(
           new Step(revision + 1, each.key(), Optional.of(new Stored(each.key(), each.value(), revision + 1)))));
-      return new Swap.Made(step(key, value.map(bytes -> new Stored(key, bytes, revision + 1))));
+      return new Swap.Succeeded(step(key, value.map(bytes -> new Stored(key, bytes, revision + 1))));
     });
   }
 

@@ -46,7 +46,7 @@ class ObjectStoreTest {
     ObjectStore store = store(kind);
     long revision = store.create("/a/é", bytes("one")).orElseThrow();
 
-    Found found = store.get("/a/é");
+    GetResult found = store.get("/a/é");
     assertEquals("one", text(found.object().orElseThrow()));
     assertEquals("/a/é", found.object().orElseThrow().key());
     assertEquals(revision, found.object().orElseThrow().revision());
@@ -68,14 +68,14 @@ class ObjectStoreTest {
   void changes_are_bound_to_the_revision_that_was_read(StoreUnderTest.Kind kind) {
     ObjectStore store = store(kind);
     long first = store.create("/c/1", bytes("one")).orElseThrow();
-    long second = assertInstanceOf(Swap.Made.class, store.replace("/c/1", bytes("two"), first)).revision();
+    long second = assertInstanceOf(Swap.Succeeded.class, store.replace("/c/1", bytes("two"), first)).revision();
 
-    var lost = assertInstanceOf(Swap.Lost.class, store.replace("/c/1", bytes("three"), first));
+    var lost = assertInstanceOf(Swap.Conflict.class, store.replace("/c/1", bytes("three"), first));
     assertEquals("two", text(lost.current().orElseThrow()));
-    assertInstanceOf(Swap.Lost.class, store.delete("/c/1", first));
-    long deletion = assertInstanceOf(Swap.Made.class, store.delete("/c/1", second)).revision();
+    assertInstanceOf(Swap.Conflict.class, store.delete("/c/1", first));
+    long deletion = assertInstanceOf(Swap.Succeeded.class, store.delete("/c/1", second)).revision();
     assertTrue(first < second && second < deletion);
-    assertEquals(Optional.empty(), assertInstanceOf(Swap.Lost.class, store.delete("/c/1", second)).current());
+    assertEquals(Optional.empty(), assertInstanceOf(Swap.Conflict.class, store.delete("/c/1", second)).current());
   }
 
   @ParameterizedTest
@@ -83,15 +83,15 @@ class ObjectStoreTest {
   void attachments_get_the_revision_of_a_swap_that_is_made_and_are_deleted_by_range(StoreUnderTest.Kind kind) {
     ObjectStore store = store(kind);
     var created = store.replace("/owner", bytes("one"), 0, 0, List.of(new Attachment("/attached/1", bytes("a"))));
-    long revision = assertInstanceOf(Swap.Made.class, created).revision();
+    long revision = assertInstanceOf(Swap.Succeeded.class, created).revision();
     store.delete("/owner", revision - 1, List.of(new Attachment("/attached/2", bytes("b"))));
     var deleted = store.delete("/owner", revision, List.of(new Attachment("/attached/3", bytes("c"))));
 
     assertEquals(revision, store.get("/attached/1").object().orElseThrow().revision());
     assertEquals(2, store.count("/attached/"));
-    assertEquals(new Swap.Made(store.get("/attached/3").object().orElseThrow().revision()), deleted);
+    assertEquals(new Swap.Succeeded(store.get("/attached/3").object().orElseThrow().revision()), deleted);
     store.deleteRange("/attached/", "/attached/3");
-    assertEquals(List.of("/attached/3"), keys((PageAnswer.Page) store.page(PageQuery.first("/attached/", 0))));
+    assertEquals(List.of("/attached/3"), keys((PageResult.Page) store.page(PageQuery.first("/attached/", 0))));
   }
 
   @ParameterizedTest
@@ -102,17 +102,17 @@ class ObjectStoreTest {
       store.create("/d/" + i, bytes("v" + i));
     }
     var query = PageQuery.first("/d/", 2);
-    var page = assertInstanceOf(PageAnswer.Page.class, store.page(query));
+    var page = assertInstanceOf(PageResult.Page.class, store.page(query));
     assertEquals(List.of("/d/0", "/d/1"), keys(page));
     assertTrue(page.more());
     assertEquals(5, page.count());
 
     store.create("/d/9", bytes("late"));
     var next = query.after(page);
-    var second = assertInstanceOf(PageAnswer.Page.class, store.page(next));
+    var second = assertInstanceOf(PageResult.Page.class, store.page(next));
     assertEquals(List.of("/d/2", "/d/3"), keys(second));
     assertEquals(3, second.count());
-    var third = assertInstanceOf(PageAnswer.Page.class, store.page(next.after(second)));
+    var third = assertInstanceOf(PageResult.Page.class, store.page(next.after(second)));
     assertEquals(List.of("/d/4"), keys(third));
     assertFalse(third.more());
     assertEquals(6, store.count("/d/"));
@@ -127,8 +127,8 @@ class ObjectStoreTest {
     store.compact(after);
     store.compact(after);
 
-    assertInstanceOf(PageAnswer.Compacted.class, store.page(new PageQuery("/e/", "/e/", 0, before)));
-    assertInstanceOf(PageAnswer.Future.class, store.page(new PageQuery("/e/", "/e/", 0, after + 1_000_000)));
+    assertInstanceOf(PageResult.Compacted.class, store.page(new PageQuery("/e/", "/e/", 0, before)));
+    assertInstanceOf(PageResult.Future.class, store.page(new PageQuery("/e/", "/e/", 0, after + 1_000_000)));
     try (StoreWatch watch = store.watch("/e/", before)) {
       assertEquals(new StoreChange.Compacted(after), next(watch));
     }
@@ -148,9 +148,9 @@ class ObjectStoreTest {
     ObjectStore store = store(kind);
     long first = store.create("/g/1", bytes("one")).orElseThrow();
     try (StoreWatch watch = store.watch("/g/", first)) {
-      long second = ((Swap.Made) store.replace("/g/1", bytes("two"), first)).revision();
+      long second = ((Swap.Succeeded) store.replace("/g/1", bytes("two"), first)).revision();
       store.create("/h/1", bytes("elsewhere"));
-      long third = ((Swap.Made) store.delete("/g/1", second)).revision();
+      long third = ((Swap.Succeeded) store.delete("/g/1", second)).revision();
 
       var events = new ArrayList<StoreChange.Event>();
       while (events.size() < 3) {
@@ -220,7 +220,7 @@ class ObjectStoreTest {
     }
   }
 
-  private static List<String> keys(PageAnswer.Page page) {
+  private static List<String> keys(PageResult.Page page) {
     return page.objects().stream().map(Stored::key).toList();
   }
 

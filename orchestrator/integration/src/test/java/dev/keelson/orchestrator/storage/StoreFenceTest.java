@@ -53,7 +53,7 @@ final class StoreFenceTest {
         assertTrue(first.claim(first.read()));
         assertFencedOut(former, stored);
         assertFalse(first.isLost(), "the work of its earlier term does not end this one");
-        first.guard(api.admin()).delete(PODS, POD, Deletion.usual());
+        first.guard(api.admin()).delete(PODS, POD, Deletion.defaults());
       }
     }
   }
@@ -65,7 +65,7 @@ final class StoreFenceTest {
         () -> client.updateStatus(PODS, stored.deepCopy().set("status", Yaml.node("{phase: Failed}"))),
         () -> client.post(PODS, POD, "binding",
             Yaml.object("{apiVersion: v1, kind: Binding, metadata: {name: old}, target: {name: n1}}")),
-        () -> client.delete(PODS, POD, Deletion.usual()));
+        () -> client.delete(PODS, POD, Deletion.defaults()));
     for (var write : writes) {
       assertEquals("this server is no longer the elected leader", assertThrows(Refusal.class, write).text());
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.orchestrator.registry.StoredPresence;
+import dev.keelson.orchestrator.registry.StoredServerRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
@@ -19,18 +19,18 @@ final class StoredPresenceTest {
   void a_server_writes_its_key_only_at_its_start_and_when_it_is_gone(@TempDir Path directory) throws Exception {
     try (var started = StoreUnderTest.start(StoreUnderTest.Kind.IN_PROCESS, directory)) {
       var store = started.store();
-      var presence = new StoredPresence(store);
+      var presence = new StoredServerRegistry(store);
       presence.announce(ADDRESS, LIFE);
       long written = store.currentRevision();
       presence.announce(ADDRESS, LIFE);
       assertEquals(written, store.currentRevision());
 
-      new StoredPresence(store).announce(ADDRESS, LIFE);
+      new StoredServerRegistry(store).announce(ADDRESS, LIFE);
       assertTrue(store.currentRevision() > written);
 
-      new StoredPresence(store).withdraw(ADDRESS);
+      new StoredServerRegistry(store).withdraw(ADDRESS);
       presence.announce(ADDRESS, LIFE);
-      assertEquals(Set.of(ADDRESS), presence.present());
+      assertEquals(Set.of(ADDRESS), presence.liveAddresses());
 
       store.create("/lasting", new byte[1]);
       assertFalse(store.renew("/lasting"));

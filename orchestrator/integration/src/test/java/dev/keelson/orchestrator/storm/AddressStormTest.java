@@ -10,7 +10,7 @@ import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.controller.balancer.AddressPool;
 import dev.keelson.orchestrator.controller.balancer.BalancerController;
-import dev.keelson.orchestrator.controller.node.NodeAddressesController;
+import dev.keelson.orchestrator.controller.node.NodeIpamController;
 import dev.keelson.orchestrator.controller.node.NodeTtlController;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.object.ClusterNetwork;
@@ -65,7 +65,7 @@ final class AddressStormTest {
       switch (random.nextInt(8)) {
         case 0, 1 -> TestEnvironment.unlessLate(
             () -> client.create(type, namespace, Yaml.object(yaml.formatted(key.name()))));
-        case 2 -> TestEnvironment.unlessLate(() -> client.delete(type, key, Deletion.usual()));
+        case 2 -> TestEnvironment.unlessLate(() -> client.delete(type, key, Deletion.defaults()));
         default -> { }
       }
       var taken = addresses(type, address);
@@ -84,7 +84,7 @@ final class AddressStormTest {
   @Seeds(3)
   void no_two_nodes_have_the_same_addresses_for_pods(long seed) throws InterruptedException {
     try (var storm = new Storm(api, seed, ResourceTypes.NODES)) {
-      storm.run(context -> new NodeAddressesController(context, "10.1.0.0/22", "", ClusterNetwork.DEFAULT));
+      storm.run(context -> new NodeIpamController(context, "10.1.0.0/22", "", ClusterNetwork.DEFAULT));
       storm.run(NodeTtlController::new);
       play(storm, seed, ResourceTypes.NODES, "{metadata: {name: %s}}",
           node -> node.at("/spec/podCIDR").asText());

@@ -95,7 +95,7 @@ final class AttachStormTest {
   }
 
   private void remove(String node) {
-    client.deleteIfThere(PODS, new ObjectKey("default", node), Deletion.usual().graceSeconds(0));
+    client.deleteIfExists(PODS, new ObjectKey("default", node), Deletion.defaults().graceSeconds(0));
   }
 
   /** As kubelet: reports the disk as in use first, and mounts it if it is listed as attached then. */

@@ -127,7 +127,7 @@ final class DeviceStormTest {
       finish("p");
       until(storm, "one reservation", () -> consumers().equals(List.of("q")));
       assertTrue(claims().getFirst().path("status").has("allocation"));
-      client.delete(ResourceTypes.PODS, new ObjectKey("default", "q"), Deletion.usual().graceSeconds(0));
+      client.delete(ResourceTypes.PODS, new ObjectKey("default", "q"), Deletion.defaults().graceSeconds(0));
       until(storm, "a free claim",
           () -> claims().getFirst().path("status").isEmpty() && Metadata.finalizers(claims().getFirst()).isEmpty());
     }

@@ -15,7 +15,7 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.controller.bootstrap.ClusterInfoController;
 import dev.keelson.orchestrator.controller.bootstrap.TokenCleanerController;
 import dev.keelson.orchestrator.controller.certificate.ApprovalController;
-import dev.keelson.orchestrator.controller.certificate.CleaningController;
+import dev.keelson.orchestrator.controller.certificate.CsrCleanerController;
 import dev.keelson.orchestrator.controller.certificate.SigningController;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.States;
@@ -75,7 +75,7 @@ final class JoinStormTest {
       storm.run(ApprovalController::new);
       storm.run(context -> new SigningController(context, new Issuer(context.clock(), new SecureRandom()),
           api.keys().signer()::orElseThrow, Duration.ofDays(1)));
-      storm.run(CleaningController::new);
+      storm.run(CsrCleanerController::new);
       for (int step = 0; step < STEPS; step++) {
         storm.step();
         var name = "x" + random.nextInt(NAMES);
@@ -103,7 +103,7 @@ final class JoinStormTest {
   }
 
   private void apply(String name, String signer) {
-    var request = Base64.getEncoder().encodeToString(NodeCredentials.apply(name).pem().getBytes(UTF_8));
+    var request = Base64.getEncoder().encodeToString(NodeCredentials.createCsr(name).pem().getBytes(UTF_8));
     client.create(REQUESTS, "", Yaml.object("""
         metadata: {name: %s}
         spec: {signerName: kubernetes.io/%s, usages: [digital signature, client auth], request: %s}
@@ -112,7 +112,7 @@ final class JoinStormTest {
 
   private void delete(String name, Set<String> waiting) {
     waiting.remove(Metadata.uid(client.get(REQUESTS, ObjectKey.of(name))));
-    client.delete(REQUESTS, ObjectKey.of(name), Deletion.usual());
+    client.delete(REQUESTS, ObjectKey.of(name), Deletion.defaults());
   }
 
   private void decide(String name, String type) {
@@ -158,7 +158,7 @@ final class JoinStormTest {
           case 0 -> TestEnvironment.unlessLate(() -> create(id, storm.now().plus(Duration.ofHours(1))));
           case 1, 2 -> TestEnvironment.unlessLate(() -> prolong(id, storm.now().plus(Duration.ofHours(1))));
           case 3 -> TestEnvironment.unlessLate(
-              () -> client.delete(ResourceTypes.SECRETS, key(id), Deletion.usual()));
+              () -> client.delete(ResourceTypes.SECRETS, key(id), Deletion.defaults()));
           case 4 -> tokens().stream().findAny().ifPresent(token -> world.hold(ResourceTypes.SECRETS, token));
           case 5 -> world.release(ResourceTypes.SECRETS, "kube-system");
           default -> { }

@@ -46,17 +46,17 @@ final class ManualControlLoop implements Sources {
   }
 
   @Override
-  public void off(ResourceType type) {
-    informers.leave(type);
+  public void unwatch(ResourceType type) {
+    informers.release(type);
   }
 
   @Override
-  public void wake(ObjectKey key) {
+  public void enqueue(ObjectKey key) {
     due.add(key);
   }
 
   @Override
-  public void wakeAfter(ObjectKey key, Duration delay) {
+  public void enqueueAfter(ObjectKey key, Duration delay) {
     later.add(key);
   }
 

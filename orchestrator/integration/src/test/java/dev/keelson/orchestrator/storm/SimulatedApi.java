@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * asked to, its generated names come from a fixed seed, and its caches have each write before the next request.
  */
 final class SimulatedApi implements AutoCloseable {
-  private static final Registry REGISTRY = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL);
+  private static final Registry REGISTRY = Registry.builtIn(Schema.load(), RuntimeConfig.DEFAULT);
 
   /** By the prefix of their keys. */
   private static final NavigableMap<String, Resource> SERVED = REGISTRY.stored().stream()

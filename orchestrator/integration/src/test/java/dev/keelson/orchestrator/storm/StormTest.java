@@ -196,7 +196,7 @@ final class StormTest {
     }
     try (var storm = new Storm(api, seed, ResourceTypes.NAMESPACES)) {
       storm.run(NamespaceController::new);
-      client.delete(ResourceTypes.NAMESPACES, namespace, Deletion.usual());
+      client.delete(ResourceTypes.NAMESPACES, namespace, Deletion.defaults());
       for (int step = 0; step < STEPS; step++) {
         storm.step();
         if (step % 50 == 49) {

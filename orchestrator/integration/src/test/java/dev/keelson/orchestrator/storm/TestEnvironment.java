@@ -50,7 +50,7 @@ final class TestEnvironment {
 
   void delete(ObjectNode pod) {
     try {
-      client.delete(ResourceTypes.PODS, ObjectKey.of(pod), Deletion.usual());
+      client.delete(ResourceTypes.PODS, ObjectKey.of(pod), Deletion.defaults());
     } catch (Refusal gone) {
       assertEquals(404, gone.code());
     }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ChangeStream;
 import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.client.ObjectPage;
+import dev.keelson.orchestrator.client.ListResult;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Selection;
@@ -71,13 +71,13 @@ final class UnreliableApi implements ApiClient {
   }
 
   @Override
-  public ObjectPage list(ResourceType type, Selection selection) {
+  public ListResult list(ResourceType type, Selection selection) {
     return real.list(type, selection);
   }
 
   /** Only informers call this. */
   @Override
-  public ObjectPage list(ResourceType type, Selection selection, Consumer<ObjectNode> trimming) {
+  public ListResult list(ResourceType type, Selection selection, Consumer<ObjectNode> trimming) {
     var page = real.list(type, selection, trimming);
     watches.listed(type, page.resourceVersion());
     return page;

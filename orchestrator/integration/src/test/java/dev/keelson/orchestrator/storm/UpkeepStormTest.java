@@ -9,13 +9,13 @@ import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.controller.account.DefaultAccountController;
-import dev.keelson.orchestrator.controller.account.RootAuthorityController;
+import dev.keelson.orchestrator.controller.account.RootCaPublisher;
 import dev.keelson.orchestrator.controller.account.TokenSecretController;
 import dev.keelson.orchestrator.controller.autoscale.AutoscaleController;
 import dev.keelson.orchestrator.controller.disruption.StaleDisruptionController;
 import dev.keelson.orchestrator.controller.replica.ReplicaController;
 import dev.keelson.orchestrator.controller.replica.ReplicaKind;
-import dev.keelson.orchestrator.controller.ttl.ExpiryController;
+import dev.keelson.orchestrator.controller.ttl.TtlAfterFinishedController;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.States;
 import dev.keelson.orchestrator.object.Metadata;
@@ -60,13 +60,13 @@ final class UpkeepStormTest {
     var random = new SplittableRandom(seed);
     try (var storm = new Storm(api, seed, ResourceTypes.SERVICE_ACCOUNTS, ResourceTypes.SECRETS)) {
       storm.run(DefaultAccountController::new);
-      storm.run(context -> new RootAuthorityController(context, () -> "PEM"));
+      storm.run(context -> new RootCaPublisher(context, () -> "PEM"));
       storm.run(context -> new TokenSecretController(context, () -> "PEM", (_, _, uid, _) -> "for " + uid));
       for (int step = 0; step < STEPS; step++) {
         storm.step();
         switch (random.nextInt(10)) {
           case 0 -> TestEnvironment.unlessLate(
-              () -> client.delete(ResourceTypes.SERVICE_ACCOUNTS, account, Deletion.usual()));
+              () -> client.delete(ResourceTypes.SERVICE_ACCOUNTS, account, Deletion.defaults()));
           case 1 -> TestEnvironment.unlessLate(
               () -> client.patch(ResourceTypes.CONFIG_MAPS, authority, Patch.merge(Yaml.object("{data: null}"))));
           case 2 -> TestEnvironment.unlessLate(() -> create(token));
@@ -105,7 +105,7 @@ final class UpkeepStormTest {
     var key = world.create(ResourceTypes.JOBS, "ended", job);
     var random = new SplittableRandom(seed);
     try (var storm = new Storm(api, seed, ResourceTypes.JOBS)) {
-      storm.run(ExpiryController::new);
+      storm.run(TtlAfterFinishedController::new);
       for (int step = 0; step < STEPS; step++) {
         storm.step();
         var now = client.list(ResourceTypes.JOBS, Selection.of(key.namespace())).items();
@@ -206,7 +206,7 @@ final class UpkeepStormTest {
           }
           case 3 -> {
             TestEnvironment.unlessLate(
-                () -> client.delete(ResourceTypes.PODS, key, Deletion.usual().graceSeconds(0)));
+                () -> client.delete(ResourceTypes.PODS, key, Deletion.defaults().graceSeconds(0)));
             client.create(ResourceTypes.PODS, key.namespace(), Yaml.object(pod));
             targetUntil = storm.now();
           }

@@ -97,7 +97,7 @@ final class VolumeStormTest {
     switch (random.nextInt(8)) {
       case 0 -> any.ifPresent(claim -> world.hold(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, claim));
       case 1 -> any.ifPresent(claim -> TestEnvironment.unlessLate(() ->
-          client.delete(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, ObjectKey.of(claim), Deletion.usual())));
+          client.delete(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, ObjectKey.of(claim), Deletion.defaults())));
       case 2 -> world.release(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, "default");
       case 3, 4 -> provide();
       default -> { }
@@ -170,7 +170,7 @@ final class VolumeStormTest {
       if (random.nextInt(3) == 0) {
         world.hold(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, claim);
         TestEnvironment.unlessLate(() ->
-            client.delete(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, ObjectKey.of(claim), Deletion.usual()));
+            client.delete(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, ObjectKey.of(claim), Deletion.defaults()));
       }
     }
   }

@@ -8,16 +8,16 @@ final class Base64Text {
   private Base64Text() {}
 
   /** Returns the index of the first invalid character, the length if the text is truncated, or -1 if it is valid. */
-  static int firstWrong(String text) {
+  static int indexOfInvalid(String text) {
     var digits = 0;
     var padding = 0;
     for (var i = 0; i < text.length(); i++) {
-      var letter = text.charAt(i);
-      if (letter == '\n' || letter == '\r') {
+      var c = text.charAt(i);
+      if (c == '\n' || c == '\r') {
         continue;
       }
-      var pads = letter == '=';
-      if (pads ? digits % 4 < 2 || (digits + padding) % 4 == 0 : padding > 0 || !isDigit(letter)) {
+      var pads = c == '=';
+      if (pads ? digits % 4 < 2 || (digits + padding) % 4 == 0 : padding > 0 || !isDigit(c)) {
         return i;
       }
       digits += pads ? 0 : 1;
@@ -26,9 +26,9 @@ final class Base64Text {
     return (digits + padding) % 4 == 0 ? -1 : text.length();
   }
 
-  private static boolean isDigit(char letter) {
-    return (letter >= 'A' && letter <= 'Z') || (letter >= 'a' && letter <= 'z') || (letter >= '0' && letter <= '9')
-        || letter == '+' || letter == '/';
+  private static boolean isDigit(char c) {
+    return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9')
+        || c == '+' || c == '/';
   }
 
   static String withoutBreaks(String text) {

@@ -12,10 +12,10 @@ import dev.keelson.orchestrator.value.Trees;
  * Kubernetes' create and update handlers.
  */
 public final class Codec {
-  private final Identity identity;
+  private final KindCheck kindCheck;
 
   public Codec(Schema schema) {
-    this.identity = new Identity(schema);
+    this.kindCheck = new KindCheck(schema);
   }
 
   public Decoded decode(byte[] body, Format format, Target target) {
@@ -26,9 +26,9 @@ public final class Codec {
         case YAML -> YamlBodies.object(body, target.shape(), findings);
         case PROTOBUF -> ProtoBodies.object(body, target.shape());
       };
-      return identity.confirm(object, target, findings, body);
+      return kindCheck.confirm(object, target, findings, body);
     } catch (Unreadable unreadable) {
-      throw Identity.unrecognized(target, unreadable.text(), body);
+      throw KindCheck.unrecognized(target, unreadable.text(), body);
     }
   }
 
@@ -40,9 +40,9 @@ public final class Codec {
       if (Trees.deeperThan(tree, Limits.DEPTH_MAX)) {
         throw new Unreadable("exceeded max depth");
       }
-      return identity.confirm(JsonBodies.object(tree, target.shape(), findings), target, findings, nothing);
+      return kindCheck.confirm(JsonBodies.object(tree, target.shape(), findings), target, findings, nothing);
     } catch (Unreadable unreadable) {
-      throw Identity.unrecognized(target, unreadable.text(), nothing);
+      throw KindCheck.unrecognized(target, unreadable.text(), nothing);
     }
   }
 

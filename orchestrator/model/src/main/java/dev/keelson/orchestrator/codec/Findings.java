@@ -20,7 +20,7 @@ final class Findings {
   }
 
   /** Records a duplicate field. Stops at a limit, because a body can repeat a key very often below a huge path. */
-  void duplicate(Path path) {
+  void duplicate(DocumentPath path) {
     if (duplicates++ < Limits.PROBLEMS_MAX) {
       var text = path.text();
       add("duplicate field " + GoQuote.quote(text.substring(0, Math.min(text.length(), PATH_CHARS_MAX))));

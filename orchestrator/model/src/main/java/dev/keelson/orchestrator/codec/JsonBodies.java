@@ -24,7 +24,7 @@ final class JsonBodies {
       .build();
 
   private static final String NO_KIND = "couldn't get version/kind; json parse error: ";
-  private static final String NAMED =
+  private static final String TYPE_META_STRUCT =
       "struct { APIVersion string \"json:\\\"apiVersion,omitempty\\\"\"; Kind string \"json:\\\"kind,omitempty\\\"\" }";
 
   private JsonBodies() {}
@@ -54,7 +54,7 @@ final class JsonBodies {
   private static ObjectNode object(JsonParser tokens, StructShape shape, Findings findings) throws IOException {
     var token = tokens.nextToken();
     if (token == JsonToken.VALUE_NULL) {
-      return Assembly.of(shape, new JsonNode[shape.fields().size()]);
+      return StructAssembler.of(shape, new JsonNode[shape.fields().size()]);
     }
     if (token != JsonToken.START_OBJECT) {
       throw new Unreadable(NO_KIND + notAnObject(token));
@@ -65,10 +65,10 @@ final class JsonBodies {
   private static String notAnObject(@Nullable JsonToken token) {
     return switch (token) {
       case null -> "unexpected end of JSON input";
-      case START_ARRAY -> "json: cannot unmarshal array into Go value of type " + NAMED;
-      case VALUE_STRING -> "json: cannot unmarshal string into Go value of type " + NAMED;
-      case VALUE_TRUE, VALUE_FALSE -> "json: cannot unmarshal bool into Go value of type " + NAMED;
-      default -> "json: cannot unmarshal number into Go value of type " + NAMED;
+      case START_ARRAY -> "json: cannot unmarshal array into Go value of type " + TYPE_META_STRUCT;
+      case VALUE_STRING -> "json: cannot unmarshal string into Go value of type " + TYPE_META_STRUCT;
+      case VALUE_TRUE, VALUE_FALSE -> "json: cannot unmarshal bool into Go value of type " + TYPE_META_STRUCT;
+      default -> "json: cannot unmarshal number into Go value of type " + TYPE_META_STRUCT;
     };
   }
 

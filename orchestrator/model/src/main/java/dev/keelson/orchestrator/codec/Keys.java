@@ -11,7 +11,7 @@ public final class Keys {
 
   private Keys() {}
 
-  static String checked(String key) {
+  static String checkLength(String key) {
     if (key.length() > BYTES_MAX / UTF8_BYTES_PER_CHAR_MAX && key.getBytes(StandardCharsets.UTF_8).length > BYTES_MAX) {
       throw new Unreadable("a key has more than " + BYTES_MAX + " bytes");
     }

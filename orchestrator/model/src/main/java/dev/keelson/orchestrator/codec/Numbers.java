@@ -18,10 +18,10 @@ public final class Numbers {
   private Numbers() {}
 
   static JsonNode of(String text) {
-    if (isWhole(text)) {
+    if (isInteger(text)) {
       try {
-        return whole(Long.parseLong(text));
-      } catch (NumberFormatException beyond) {
+        return integer(Long.parseLong(text));
+      } catch (NumberFormatException overflow) {
         // Falls through to floating, as in Go.
       }
     }
@@ -32,13 +32,13 @@ public final class Numbers {
     return DoubleNode.valueOf(value);
   }
 
-  static JsonNode whole(long value) {
+  static JsonNode integer(long value) {
     return value == (int) value ? IntNode.valueOf((int) value) : LongNode.valueOf(value);
   }
 
-  private static boolean isWhole(String text) {
+  private static boolean isInteger(String text) {
     return text.length() <= SAFE_DIGITS_MAX + 2
-        && text.chars().noneMatch(letter -> letter == '.' || letter == 'e' || letter == 'E');
+        && text.chars().noneMatch(c -> c == '.' || c == 'e' || c == 'E');
   }
 
   /** Formats a number as Go's encoder does: {@code 1}, {@code 0.5}, {@code 1e+21}. */

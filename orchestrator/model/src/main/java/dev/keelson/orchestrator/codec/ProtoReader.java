@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes protobuf messages according to the schema. As in Kubernetes, unknown fields are ignored without an error.
- * {@link Assembly} drops the zero values that Go encodes in protobuf but omits from JSON. One decoding call uses an
- * instance.
+ * {@link StructAssembler} drops the zero values that Go encodes in protobuf but omits from JSON. One decoding call uses
+ * an instance.
  */
 final class ProtoReader {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -31,14 +31,14 @@ final class ProtoReader {
     var values = new JsonNode[shape.fields().size()];
     fill(shape, shape, values, message);
     sortMaps(shape, values);
-    return Assembly.of(shape, values);
+    return StructAssembler.of(shape, values);
   }
 
   /** Sorts each map once at the end, since its entries arrive one by one. */
   private static void sortMaps(StructShape shape, @Nullable JsonNode[] values) {
     for (var i = 0; i < values.length; i++) {
       if (values[i] instanceof ObjectNode entries && shape.fields().get(i).shape() instanceof MapShape) {
-        values[i] = Assembly.sorted(entries);
+        values[i] = StructAssembler.sorted(entries);
       }
     }
   }
@@ -66,12 +66,12 @@ final class ProtoReader {
     return switch (member.field().shape()) {
       case ListShape list when member.wrapped() -> wrapped(list, cursor.message());
       case ListShape list -> {
-        var items = before instanceof ArrayNode begun ? begun : NODES.arrayNode();
+        var items = before instanceof ArrayNode existing ? existing : NODES.arrayNode();
         addItem(list.items(), member, outer, items, cursor);
         yield items;
       }
       case MapShape map -> {
-        var entries = before instanceof ObjectNode begun ? begun : NODES.objectNode();
+        var entries = before instanceof ObjectNode existing ? existing : NODES.objectNode();
         addEntry(map.values(), member, outer, entries, cursor.message());
         yield entries;
       }
@@ -98,7 +98,7 @@ final class ProtoReader {
       throw new Unreadable(Limits.TOO_MANY_ITEMS);
     }
     var item = value(shape, member, outer, cursor);
-    items.add(item.isMissingNode() ? Zeros.of(shape) : item);
+    items.add(item.isMissingNode() ? ZeroValues.of(shape) : item);
   }
 
   private void addEntry(Shape shape, Member.Plain member, StructShape outer, ObjectNode map, ProtoCursor entry) {
@@ -106,12 +106,12 @@ final class ProtoReader {
     JsonNode value = MissingNode.getInstance();
     while (entry.next()) {
       switch (entry.number()) {
-        case 1 -> key = Keys.checked(entry.text());
+        case 1 -> key = Keys.checkLength(entry.text());
         case 2 -> value = value(shape, member, outer, entry);
         default -> entry.skip();
       }
     }
-    map.set(key, value.isMissingNode() ? Zeros.ofEntry(shape) : value);
+    map.set(key, value.isMissingNode() ? ZeroValues.ofEntry(shape) : value);
   }
 
   /** Reads a list wrapped in a message with {@code repeated items = 1}. All such lists hold strings. */

@@ -25,7 +25,7 @@ public final class ProtoScalars {
       case BYTES -> TextNode.valueOf(Base64Text.encode(cursor.bytes()));
       case BOOL, INT32, INT64 -> {
         cursor.require(ProtoCursor.VARINT);
-        yield whole(shape, cursor.varint());
+        yield fromVarint(shape, cursor.varint());
       }
       case DOUBLE -> {
         cursor.require(ProtoCursor.FIXED64);
@@ -44,11 +44,11 @@ public final class ProtoScalars {
     return DoubleNode.valueOf(value);
   }
 
-  private static JsonNode whole(ScalarShape shape, long value) {
+  private static JsonNode fromVarint(ScalarShape shape, long value) {
     return switch (shape) {
       case BOOL -> BooleanNode.valueOf(value != 0);
       case INT32 -> IntNode.valueOf((int) value);
-      case INT64, STRING, DOUBLE, BYTES, TIME, MICRO_TIME, DURATION, QUANTITY, INT_OR_STRING -> Numbers.whole(value);
+      case INT64, STRING, DOUBLE, BYTES, TIME, MICRO_TIME, DURATION, QUANTITY, INT_OR_STRING -> Numbers.integer(value);
     };
   }
 
@@ -59,7 +59,7 @@ public final class ProtoScalars {
 
   static void unpack(ScalarShape shape, ProtoCursor packed, ArrayNode items) {
     while (packed.hasMore()) {
-      items.add(whole(shape, packed.varint()));
+      items.add(fromVarint(shape, packed.varint()));
     }
   }
 
@@ -85,8 +85,8 @@ public final class ProtoScalars {
       return shape == ScalarShape.TIME
           ? Times.seconds(Times.ofEpoch(seconds, 0))
           : Times.micros(Times.ofEpoch(seconds, nanos / NANOS_PER_MICRO * NANOS_PER_MICRO));
-    } catch (InvalidValue beyond) {
-      throw new Unreadable(beyond.text());
+    } catch (InvalidValue outOfRange) {
+      throw new Unreadable(outOfRange.text());
     }
   }
 
@@ -101,8 +101,8 @@ public final class ProtoScalars {
     }
     try {
       return TextNode.valueOf(Quantity.canonical(text.isEmpty() ? "0" : text));
-    } catch (InvalidValue wrong) {
-      throw new Unreadable(wrong.text());
+    } catch (InvalidValue invalid) {
+      throw new Unreadable(invalid.text());
     }
   }
 

@@ -20,7 +20,7 @@ final class ScalarReader {
     void mismatch(String goType) throws IOException;
   }
 
-  private static final JsonNode NOTHING = MissingNode.getInstance();
+  private static final JsonNode MISSING = MissingNode.getInstance();
 
   private final JsonParser tokens;
   private final MismatchSink mismatches;
@@ -61,7 +61,7 @@ final class ScalarReader {
 
   private JsonNode mismatch(GoType type) throws IOException {
     mismatches.mismatch(type.text());
-    return NOTHING;
+    return MISSING;
   }
 
   private JsonNode integer(long min, long max, GoType type) throws IOException {
@@ -69,7 +69,7 @@ final class ScalarReader {
       return mismatch(type);
     }
     var value = tokens.getLongValue();
-    return value >= min && value <= max ? Numbers.whole(value) : mismatch(type);
+    return value >= min && value <= max ? Numbers.integer(value) : mismatch(type);
   }
 
   private boolean fitsLong() throws IOException {
@@ -80,9 +80,9 @@ final class ScalarReader {
   }
 
   private JsonNode bytes(String text) {
-    var wrong = Base64Text.firstWrong(text);
-    if (wrong >= 0) {
-      return error("illegal base64 data at input byte " + wrong);
+    var invalid = Base64Text.indexOfInvalid(text);
+    if (invalid >= 0) {
+      return error("illegal base64 data at input byte " + invalid);
     }
     return TextNode.valueOf(Base64Text.withoutBreaks(text));
   }
@@ -90,9 +90,9 @@ final class ScalarReader {
   private JsonNode time(ScalarShape shape, String text) {
     try {
       var time = shape == ScalarShape.TIME ? Times.canonical(text) : Times.canonicalMicros(text);
-      return time.isEmpty() ? NOTHING : TextNode.valueOf(time);
-    } catch (InvalidValue wrong) {
-      return error(wrong.text());
+      return time.isEmpty() ? MISSING : TextNode.valueOf(time);
+    } catch (InvalidValue invalid) {
+      return error(invalid.text());
     }
   }
 
@@ -101,14 +101,14 @@ final class ScalarReader {
       var structured = tokens.currentToken().isStructStart();
       tokens.skipChildren();
       return TextNode.valueOf(Quantity.canonical(structured ? "{}" : tokens.getText().strip()));
-    } catch (InvalidValue wrong) {
-      return error(wrong.text());
+    } catch (InvalidValue invalid) {
+      return error(invalid.text());
     }
   }
 
   private JsonNode error(String text) {
     findings.error(text);
-    return NOTHING;
+    return MISSING;
   }
 
   private boolean isText() {

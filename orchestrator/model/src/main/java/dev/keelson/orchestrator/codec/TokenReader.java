@@ -29,7 +29,7 @@ final class TokenReader {
 
   private final JsonParser tokens;
   private final Findings findings;
-  private final Path path = new Path();
+  private final DocumentPath path = new DocumentPath();
   private final ScalarReader scalars;
   private int structItems;
 
@@ -58,7 +58,7 @@ final class TokenReader {
       tokens.nextToken();
       var position = shape.position(name);
       if (position < 0) {
-        other(name, others, shape.isOpen());
+        undeclaredMember(name, others, shape.isOpen());
         continue;
       }
       path.field(shape, name);
@@ -68,12 +68,12 @@ final class TokenReader {
       values[position] = field(shape, position);
       path.leave();
     }
-    var object = Assembly.of(shape, values);
+    var object = StructAssembler.of(shape, values);
     return others == null || !shape.isOpen() ? object : object.setAll(others);
   }
 
   /** @param others null in a Go struct, where unknown members are not even checked for repeated keys */
-  private void other(String name, @Nullable ObjectNode others, boolean open) throws IOException {
+  private void undeclaredMember(String name, @Nullable ObjectNode others, boolean open) throws IOException {
     if (others == null) {
       unknown(name);
     } else {
@@ -143,7 +143,7 @@ final class TokenReader {
   private void unknown(String name) throws IOException {
     if (unions == 0) {
       path.key(name);
-      findings.unknown(path.ofUnknownGoField());
+      findings.unknown(path.unknownFieldPath());
       path.leave();
     }
     tokens.skipChildren();
@@ -157,7 +157,7 @@ final class TokenReader {
    */
   private JsonNode value(Shape shape, StructShape struct, int position, int levels) throws IOException {
     var token = tokens.currentToken();
-    if (struct.isCustom() && !isPart(shape, token)) {
+    if (struct.isCustom() && !matchesShape(shape, token)) {
       return any(keepsUnknown(shape) ? Members.CHECKED : Members.UNKNOWN);
     }
     if (token == JsonToken.VALUE_NULL) {
@@ -178,7 +178,7 @@ final class TokenReader {
   }
 
   /** Whether a value in a custom resource is read by its shape; schema validation checks all others. */
-  private static boolean isPart(Shape shape, JsonToken token) {
+  private static boolean matchesShape(Shape shape, JsonToken token) {
     return switch (shape) {
       case StructShape struct -> !struct.isCustom() || token == JsonToken.START_OBJECT;
       case MapShape _ -> token == JsonToken.START_OBJECT;
@@ -201,12 +201,12 @@ final class TokenReader {
       tokens.nextToken();
       path.key(key);
       var value = value(shape.values(), struct, position, levels + 1);
-      if (map.replace(key, value.isMissingNode() ? Zeros.ofEntry(shape.values()) : value) != null) {
+      if (map.replace(key, value.isMissingNode() ? ZeroValues.ofEntry(shape.values()) : value) != null) {
         findings.duplicate(path);
       }
       path.leave();
     }
-    return Assembly.sorted(map);
+    return StructAssembler.sorted(map);
   }
 
   private JsonNode list(ListShape shape, StructShape struct, int position, int levels) throws IOException {
@@ -217,7 +217,7 @@ final class TokenReader {
       }
       path.item(list.size());
       var value = value(shape.items(), struct, position, levels + 1);
-      list.add(value.isMissingNode() ? Zeros.of(shape.items()) : value);
+      list.add(value.isMissingNode() ? ZeroValues.of(shape.items()) : value);
       path.leave();
     }
     return list;
@@ -270,13 +270,14 @@ final class TokenReader {
 
   /** Reports a type mismatch, and skips the value. */
   private void mismatch(String goType) throws IOException {
-    var error = "json: cannot unmarshal %s into Go %s of type %s".formatted(scalars.valueName(goType), place(), goType);
-    var embedded = path.ofEmbeddedMetadata();
+    var error = "json: cannot unmarshal %s into Go %s of type %s".formatted(scalars.valueName(goType), describeTarget(),
+        goType);
+    var embedded = path.embeddedMetadataPath();
     findings.error(embedded.isEmpty() ? error : FieldError.invalid(embedded, error).text());
     tokens.skipChildren();
   }
 
-  private String place() {
+  private String describeTarget() {
     var field = path.goField();
     return field.isEmpty() ? "value" : "struct field " + field;
   }

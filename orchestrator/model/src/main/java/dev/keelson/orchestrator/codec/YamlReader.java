@@ -103,7 +103,7 @@ final class YamlReader {
       throw new Unreadable(TOO_DEEP);
     }
     var node = switch (event) {
-      case AliasEvent alias -> repeated(alias.getAnchor());
+      case AliasEvent alias -> resolveAlias(alias.getAnchor());
       case ScalarEvent scalar -> YamlScalars.value(scalar);
       case SequenceStartEvent _ -> sequence();
       case MappingStartEvent _ -> mapping();
@@ -123,17 +123,17 @@ final class YamlReader {
   }
 
   /** Copies the anchored node. An anchor is only known after its node has ended, so none can contain itself. */
-  private JsonNode repeated(String anchor) {
+  private JsonNode resolveAlias(String anchor) {
     var node = anchors.get(anchor);
     if (node == null) {
       throw new Unreadable("yaml: unknown anchor '" + anchor + "' referenced");
     }
-    charge(node, depth);
+    countAliased(node, depth);
     return node.deepCopy();
   }
 
   /** Counts a node that an alias repeats at {@code level}. Copies share strings, but encoding repeats them. */
-  private void charge(JsonNode node, int level) {
+  private void countAliased(JsonNode node, int level) {
     if (level > Limits.DEPTH_MAX) {
       throw new Unreadable(TOO_DEEP);
     }
@@ -141,13 +141,13 @@ final class YamlReader {
       throw new Unreadable(EXCESSIVE_ALIASING);
     }
     if (node.isTextual()) {
-      charge(node.textValue());
+      countAliased(node.textValue());
     }
-    node.fieldNames().forEachRemaining(this::charge);
-    node.forEach(child -> charge(child, level + 1));
+    node.fieldNames().forEachRemaining(this::countAliased);
+    node.forEach(child -> countAliased(child, level + 1));
   }
 
-  private void charge(String text) {
+  private void countAliased(String text) {
     aliasedBytes += text.getBytes(StandardCharsets.UTF_8).length;
     if (aliasedBytes > Limits.YAML_ALIASED_BYTES_MAX) {
       throw new Unreadable(EXCESSIVE_ALIASING);
@@ -175,7 +175,7 @@ final class YamlReader {
   }
 
   private void member(ObjectNode map, Event event) {
-    var key = Keys.checked(YamlScalars.key(node(event)));
+    var key = Keys.checkLength(YamlScalars.key(node(event)));
     var line = event.getStartMark().getLine() + 1;
     if (map.replace(key, node(events.next())) != null && duplicates.size() < Limits.PROBLEMS_MAX) {
       duplicates.add("line %d: key %s already set in map".formatted(line, GoQuote.quote(key)));

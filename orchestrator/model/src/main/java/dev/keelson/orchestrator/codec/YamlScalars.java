@@ -22,7 +22,7 @@ final class YamlScalars {
   private static final Pattern INFINITE = Pattern.compile("[-+]?\\.(inf|Inf|INF)|\\.(nan|NaN|NAN)");
   private static final Pattern FLOATING =
       Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
-  private static final Pattern WHOLE =
+  private static final Pattern INTEGER =
       Pattern.compile("(?<sign>[-+]?)(0[xX](?<hex>[0-9a-fA-F]+)|0[bB](?<two>[01]+)|0[oO]?(?<eight>[0-7]+)"
           + "|(?<ten>0|[1-9][0-9]*))");
   /** Longer scalars stay strings: neither Go nor JSON holds such a number exactly, and parsing it is slow. */
@@ -63,15 +63,15 @@ final class YamlScalars {
 
   private static JsonNode number(String text) {
     var digits = text.replace("_", "");
-    var whole = whole(digits);
-    if (whole.isPresent()) {
-      return whole.get();
+    var integer = integer(digits);
+    if (integer.isPresent()) {
+      return integer.get();
     }
     return FLOATING.matcher(digits).matches() ? Numbers.of(digits) : TextNode.valueOf(text);
   }
 
-  private static Optional<JsonNode> whole(String digits) {
-    var matcher = WHOLE.matcher(digits);
+  private static Optional<JsonNode> integer(String digits) {
+    var matcher = INTEGER.matcher(digits);
     if (!matcher.matches()) {
       return Optional.empty();
     }
@@ -88,8 +88,8 @@ final class YamlScalars {
 
   private static Optional<JsonNode> parse(String digits, int radix) {
     try {
-      return Optional.of(Numbers.whole(Long.parseLong(digits, radix)));
-    } catch (NumberFormatException beyond) {
+      return Optional.of(Numbers.integer(Long.parseLong(digits, radix)));
+    } catch (NumberFormatException overflow) {
       return Optional.empty();
     }
   }

@@ -135,8 +135,8 @@ public final class ClusterDefaults {
     api.spec().service().toOptional().ifPresent(service -> service.setPortIfUnset(443));
   }
 
-  public static void definition(CustomResourceDefinition definition) {
-    var spec = definition.editSpec();
+  public static void crd(CustomResourceDefinition crd) {
+    var spec = crd.editSpec();
     var names = spec.names();
     if (names.isPresent()) {
       names.setSingularIfUnset(names.kind().toLowerCase(Locale.ROOT));

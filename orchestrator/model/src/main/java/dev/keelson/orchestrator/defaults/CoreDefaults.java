@@ -59,18 +59,18 @@ public final class CoreDefaults {
   }
 
   /** Keeps {@code podCIDR} equal to the first of {@code podCIDRs}. If they differ, {@code podCIDR} wins. */
-  private static void networks(NodeSpec spec) {
-    var older = spec.podCIDR();
+  private static void syncPodCidrs(NodeSpec spec) {
+    var single = spec.podCIDR();
     var first = spec.podCIDRs().isEmpty() ? "" : spec.podCIDRs().getFirst();
-    if (older.isEmpty() && !first.isEmpty()) {
+    if (single.isEmpty() && !first.isEmpty()) {
       spec.setPodCIDR(first);
-    } else if (!older.equals(first)) {
-      spec.setPodCIDRs(List.of(older));
+    } else if (!single.equals(first)) {
+      spec.setPodCIDRs(List.of(single));
     }
   }
 
   public static void node(Node node) {
-    networks(node.spec());
+    syncPodCidrs(node.spec());
     var status = node.status();
     ResourceDefaults.round(status.capacity());
     ResourceDefaults.round(status.allocatable());

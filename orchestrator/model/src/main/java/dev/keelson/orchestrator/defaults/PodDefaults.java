@@ -49,23 +49,24 @@ public final class PodDefaults {
     var spec = pod.spec();
     if (PodAmounts.hasPodLevel(spec)) {
       try {
-        complete(spec);
+        fillPodLevel(spec);
       } catch (InvalidValue _) {
         // Decoding and validation refuse what is not a quantity.
       }
     }
   }
 
-  private static void complete(PodSpec spec) {
+  private static void fillPodLevel(PodSpec spec) {
     var requests = PodAmounts.requestsOf(spec);
-    var limits = PodAmounts.limitsOf(spec).over(PodAmounts.containerLimits(spec)
+    var limits = PodAmounts.limitsOf(spec).withDefaults(PodAmounts.containerLimits(spec)
         .filter(entry -> entry.getKey().startsWith(HUGE_PAGES) && !requests.names().contains(entry.getKey())));
     if (limits.isEmpty()) {
       return;
     }
     spec.resources().setLimits(limits.byName());
-    var filled = requests.over(PodAmounts.containerRequests(spec).only(POD_LEVEL))
-        .over(limits.filter(entry -> POD_LEVEL.contains(entry.getKey()) || entry.getKey().startsWith(HUGE_PAGES)));
+    var filled = requests.withDefaults(PodAmounts.containerRequests(spec).only(POD_LEVEL))
+        .withDefaults(limits.filter(entry -> POD_LEVEL.contains(entry.getKey())
+            || entry.getKey().startsWith(HUGE_PAGES)));
     if (!filled.isEmpty()) {
       spec.resources().setRequests(filled.byName());
     }
@@ -104,13 +105,13 @@ public final class PodDefaults {
     spec.setDnsPolicyIfUnset(DNSPolicy.CLUSTER_FIRST);
     spec.editSecurityContext();
     spec.setSchedulerNameIfUnset("default-scheduler");
-    account(spec);
+    syncServiceAccount(spec);
     ResourceDefaults.requirements(spec.resources());
     ResourceDefaults.round(spec.overhead());
   }
 
   /** Keeps {@code serviceAccountName} equal to its deprecated alias {@code serviceAccount}. */
-  private static void account(PodSpec spec) {
+  private static void syncServiceAccount(PodSpec spec) {
     var account = spec.serviceAccountName().isEmpty() ? spec.serviceAccount() : spec.serviceAccountName();
     if (!account.isEmpty()) {
       spec.setServiceAccountName(account).setServiceAccount(account);

@@ -18,8 +18,8 @@ import dev.keelson.orchestrator.value.IntOrString;
 
 /** The defaults of apps/v1 and batch/v1. */
 public final class WorkloadDefaults {
-  private static final int HISTORY = 10;
-  private static final int RETRIES = 6;
+  private static final int REVISION_HISTORY_LIMIT = 10;
+  private static final int BACKOFF_LIMIT = 6;
 
   private WorkloadDefaults() {}
 
@@ -34,7 +34,7 @@ public final class WorkloadDefaults {
       rolling.setMaxUnavailableIfUnset(IntOrString.of("25%"));
       rolling.setMaxSurgeIfUnset(IntOrString.of("25%"));
     }
-    spec.setRevisionHistoryLimitIfUnset(HISTORY);
+    spec.setRevisionHistoryLimitIfUnset(REVISION_HISTORY_LIMIT);
     spec.setProgressDeadlineSecondsIfUnset(600);
   }
 
@@ -64,7 +64,7 @@ public final class WorkloadDefaults {
     retention.setWhenDeletedIfUnset("Retain");
     retention.setWhenScaledIfUnset("Retain");
     spec.setReplicasIfUnset(1);
-    spec.setRevisionHistoryLimitIfUnset(HISTORY);
+    spec.setRevisionHistoryLimitIfUnset(REVISION_HISTORY_LIMIT);
   }
 
   public static void daemonSet(DaemonSet set) {
@@ -77,7 +77,7 @@ public final class WorkloadDefaults {
       rolling.setMaxUnavailableIfUnset(IntOrString.of(1));
       rolling.setMaxSurgeIfUnset(IntOrString.of(0));
     }
-    spec.setRevisionHistoryLimitIfUnset(HISTORY);
+    spec.setRevisionHistoryLimitIfUnset(REVISION_HISTORY_LIMIT);
   }
 
   public static void job(Job job) {
@@ -87,7 +87,7 @@ public final class WorkloadDefaults {
       spec.setCompletions(1);
     }
     spec.setParallelismIfUnset(1);
-    spec.setBackoffLimitIfUnset(spec.hasBackoffLimitPerIndex() ? Integer.MAX_VALUE : RETRIES);
+    spec.setBackoffLimitIfUnset(spec.hasBackoffLimitPerIndex() ? Integer.MAX_VALUE : BACKOFF_LIMIT);
     var labels = spec.template().metadata().labels();
     var metadata = job.editMetadata();
     if (!labels.isEmpty() && metadata.labels().isEmpty()) {

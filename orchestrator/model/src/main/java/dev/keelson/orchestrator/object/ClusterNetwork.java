@@ -63,7 +63,7 @@ public record ClusterNetwork(Mode mode, boolean networkPolicy, boolean servicePr
   }
 
   /** Whether there is NAT between two nodes, which the first one's mode cannot cross. */
-  public static boolean isCutByNat(Node node, Node other) {
+  public static boolean isSeparatedByNat(Node node, Node other) {
     return !NodeIps.router(node).equals(NodeIps.router(other)) && switch (of(node).mode()) {
       case AUTO, DIRECT, VXLAN -> true;
       case WIREGUARD, NONE -> false;

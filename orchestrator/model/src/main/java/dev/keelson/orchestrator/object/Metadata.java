@@ -68,7 +68,7 @@ public final class Metadata {
   }
 
   /** Copies a metadata field from the old object, or removes it if the old object lacks it. */
-  public static void keep(ObjectNode object, JsonNode old, String field) {
+  public static void copyField(ObjectNode object, JsonNode old, String field) {
     var value = old.path("metadata").path(field);
     if (value.isMissingNode()) {
       of(object).remove(field);

@@ -14,10 +14,10 @@ public final class RootCertificates {
   private RootCertificates() {}
 
   /** Builds the ConfigMap of a namespace from the API servers' CA certificates. */
-  public static ConfigMap configMap(String namespace, String authority) {
+  public static ConfigMap configMap(String namespace, String caPem) {
     var map = ConfigMap.create();
     map.editMetadata().setNamespace(namespace).setName(NAME)
         .setAnnotations(Map.of("kubernetes.io/description", DESCRIPTION));
-    return map.setData(Map.of("ca.crt", authority));
+    return map.setData(Map.of("ca.crt", caPem));
   }
 }

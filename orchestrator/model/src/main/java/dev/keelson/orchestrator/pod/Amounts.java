@@ -65,7 +65,7 @@ public record Amounts(Map<String, Quantity> byName) {
   }
 
   /** The union of both; where both have a resource, this one's quantity wins. */
-  public Amounts over(Amounts others) {
+  public Amounts withDefaults(Amounts others) {
     return others.merge(this, (_, own) -> own);
   }
 
@@ -94,9 +94,9 @@ public record Amounts(Map<String, Quantity> byName) {
         .collect(Collectors.joining(","));
   }
 
-  private Amounts merge(Amounts other, BinaryOperator<Quantity> both) {
+  private Amounts merge(Amounts other, BinaryOperator<Quantity> combiner) {
     var merged = new TreeMap<>(byName);
-    other.byName.forEach((name, amount) -> merged.merge(name, amount, both));
+    other.byName.forEach((name, amount) -> merged.merge(name, amount, combiner));
     return new Amounts(merged);
   }
 }

@@ -44,15 +44,15 @@ public final class NodeFeatures {
   private NodeFeatures() {}
 
   /** Returns the features that the node lacks. An unreadable version, as on a simulated node, counts as recent. */
-  public static Set<String> lackedBy(Node node) {
-    var lacked = new HashSet<>(List.of(RESIZE_POD, RESIZE_INIT, RESTART_ALL));
+  public static Set<String> missingOn(Node node) {
+    var missing = new HashSet<>(List.of(RESIZE_POD, RESIZE_INIT, RESTART_ALL));
     var version = VERSION.matcher(node.status().nodeInfo().kubeletVersion());
     if (version.lookingAt()) {
       int minor = Integer.parseInt(version.group(1));
-      IMPLIED.stream().filter(each -> minor < each.feature().since().minor()).map(Implied::name).forEach(lacked::add);
+      IMPLIED.stream().filter(each -> minor < each.feature().since().minor()).map(Implied::name).forEach(missing::add);
     }
-    node.status().declaredFeatures().forEach(lacked::remove);
-    return Set.copyOf(lacked);
+    node.status().declaredFeatures().forEach(missing::remove);
+    return Set.copyOf(missing);
   }
 
   /** What a pod needs in order to run as its spec says. */

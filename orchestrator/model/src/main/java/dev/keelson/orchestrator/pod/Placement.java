@@ -18,11 +18,11 @@ public final class Placement {
 
   /** Whether the pod is never scheduled to a not-ready node, and tolerates one for at most the default time. */
   public static boolean leavesNotReadyNodes(Pod pod) {
-    var evicting = Taint.empty().setKey(Taints.NOT_READY).setEffect(TaintEffect.NO_EXECUTE);
-    var repelling = Taint.empty().setKey(Taints.NOT_READY).setEffect(TaintEffect.NO_SCHEDULE);
+    var noExecute = Taint.empty().setKey(Taints.NOT_READY).setEffect(TaintEffect.NO_EXECUTE);
+    var noSchedule = Taint.empty().setKey(Taints.NOT_READY).setEffect(TaintEffect.NO_SCHEDULE);
     var tolerations = pod.spec().tolerations();
-    return tolerations.stream().noneMatch(toleration -> Taints.tolerates(toleration, repelling))
-        && tolerations.stream().filter(toleration -> Taints.tolerates(toleration, evicting))
+    return tolerations.stream().noneMatch(toleration -> Taints.tolerates(toleration, noSchedule))
+        && tolerations.stream().filter(toleration -> Taints.tolerates(toleration, noExecute))
             .allMatch(each -> each.tolerationSeconds().orElse(Long.MAX_VALUE) <= DEFAULT_TOLERATION.getAsLong());
   }
 

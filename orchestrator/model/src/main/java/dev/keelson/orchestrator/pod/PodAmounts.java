@@ -32,28 +32,28 @@ public final class PodAmounts {
 
   /** Excludes the pod's overhead. */
   public static Amounts bareRequests(PodSpec spec) {
-    return requestsOf(spec).over(containerRequests(spec));
+    return requestsOf(spec).withDefaults(containerRequests(spec));
   }
 
   /** Excludes the pod's overhead. */
   public static Amounts bareLimits(PodSpec spec) {
-    return limitsOf(spec).over(containerLimits(spec));
+    return limitsOf(spec).withDefaults(containerLimits(spec));
   }
 
   /** The requests, with a default for each container that does not request a resource. */
   public static Amounts requests(PodSpec spec, Amounts defaults) {
-    var together = together(spec, container -> requestsOf(container).over(defaults));
-    return requestsOf(spec).over(together).plus(Amounts.of(spec.overhead()));
+    var aggregate = aggregate(spec, container -> requestsOf(container).withDefaults(defaults));
+    return requestsOf(spec).withDefaults(aggregate).plus(Amounts.of(spec.overhead()));
   }
 
   /** The requests of the containers together, without pod-level resources and overhead. */
   public static Amounts containerRequests(PodSpec spec) {
-    return together(spec, PodAmounts::requestsOf);
+    return aggregate(spec, PodAmounts::requestsOf);
   }
 
   /** The limits of the containers together, without pod-level resources and overhead. */
   public static Amounts containerLimits(PodSpec spec) {
-    return together(spec, PodAmounts::limitsOf);
+    return aggregate(spec, PodAmounts::limitsOf);
   }
 
   /** Whether {@code spec.resources} has a request or a limit. */
@@ -79,18 +79,18 @@ public final class PodAmounts {
     return Amounts.of(container.resources().limits());
   }
 
-  private static Amounts together(PodSpec spec, Function<Container, Amounts> of) {
-    var together = Amounts.NONE;
+  private static Amounts aggregate(PodSpec spec, Function<Container, Amounts> amountsOf) {
+    var aggregate = Amounts.NONE;
     for (var container : spec.containers()) {
-      together = together.plus(of.apply(container));
+      aggregate = aggregate.plus(amountsOf.apply(container));
     }
     var sidecars = Amounts.NONE;
-    var before = Amounts.NONE;
+    var initPeak = Amounts.NONE;
     for (var container : spec.initContainers()) {
-      var withThis = sidecars.plus(of.apply(container));
+      var withThis = sidecars.plus(amountsOf.apply(container));
       sidecars = Containers.isSidecar(container) ? withThis : sidecars;
-      before = before.max(withThis);
+      initPeak = initPeak.max(withThis);
     }
-    return together.plus(sidecars).max(before);
+    return aggregate.plus(sidecars).max(initPeak);
   }
 }

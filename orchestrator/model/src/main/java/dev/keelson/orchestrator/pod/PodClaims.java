@@ -21,7 +21,7 @@ public final class PodClaims {
 
   private PodClaims() {}
 
-  public static boolean any(Pod pod) {
+  public static boolean hasClaims(Pod pod) {
     return !pod.spec().resourceClaims().isEmpty() || pod.status().hasExtendedResourceClaimStatus();
   }
 
@@ -43,7 +43,7 @@ public final class PodClaims {
   }
 
   /** Whether the pod gets this extended resource from a claim, and not from the capacity of its node. */
-  public static boolean provide(Pod pod, String resource) {
+  public static boolean providesResource(Pod pod, String resource) {
     return pod.status().extendedResourceClaimStatus().requestMappings().stream()
         .anyMatch(mapping -> mapping.resourceName().equals(resource));
   }

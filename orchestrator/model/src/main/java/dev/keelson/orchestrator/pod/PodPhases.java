@@ -8,7 +8,7 @@ public final class PodPhases {
   private PodPhases() {}
 
   /** Whether the pod is in a terminal phase, and so holds no resources. */
-  public static boolean isEnded(Pod pod) {
+  public static boolean isTerminal(Pod pod) {
     var phase = pod.status().phase();
     return phase == PodPhase.SUCCEEDED || phase == PodPhase.FAILED;
   }

@@ -12,16 +12,16 @@ public final class Taints {
   private Taints() {}
 
   /** Whether this is the NoExecute taint of a not-ready or unreachable node. */
-  public static boolean isOfNodeDown(Taint taint) {
+  public static boolean isNodeDownTaint(Taint taint) {
     return taint.effect() == TaintEffect.NO_EXECUTE
         && (taint.key().equals(NOT_READY) || taint.key().equals(UNREACHABLE));
   }
 
   public static boolean tolerates(Toleration toleration, Taint taint) {
-    var ofEffect = toleration.effectText();
-    var ofKey = toleration.key();
-    if (!(ofEffect.isEmpty() || ofEffect.equals(taint.effectText()))
-        || !(ofKey.isEmpty() || ofKey.equals(taint.key()))) {
+    var toleratedEffect = toleration.effectText();
+    var toleratedKey = toleration.key();
+    if (!(toleratedEffect.isEmpty() || toleratedEffect.equals(taint.effectText()))
+        || !(toleratedKey.isEmpty() || toleratedKey.equals(taint.key()))) {
       return false;
     }
     return switch (toleration.operator()) {

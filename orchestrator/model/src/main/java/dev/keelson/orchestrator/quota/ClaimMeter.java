@@ -16,8 +16,8 @@ import java.util.Set;
 final class ClaimMeter implements Meter {
   private static final String CLAIMS = "persistentvolumeclaims";
   private static final String STORAGE = "requests.storage";
-  private static final String OF_CLASS = ".storageclass.storage.k8s.io/";
-  private static final String OLD_FIELD = "volume.beta.kubernetes.io/storage-class";
+  private static final String CLASS_INFIX = ".storageclass.storage.k8s.io/";
+  private static final String BETA_CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 
   @Override
   public boolean chargesUpdate(String subresource, ApiObject old, ApiObject claim) {
@@ -33,14 +33,14 @@ final class ClaimMeter implements Meter {
     amounts.put(CLAIMS, ObjectMeter.ONE);
     var storageClass = storageClass(claim);
     if (!storageClass.isEmpty()) {
-      amounts.put(storageClass + OF_CLASS + CLAIMS, ObjectMeter.ONE);
+      amounts.put(storageClass + CLASS_INFIX + CLAIMS, ObjectMeter.ONE);
     }
     var requests = Amounts.of(claim.spec().resources().requests())
         .max(Amounts.of(claim.status().allocatedResources()));
     requests.find("storage").map(ClaimMeter::wholeBytes).ifPresent(storage -> {
       amounts.put(STORAGE, storage);
       if (!storageClass.isEmpty()) {
-        amounts.put(storageClass + OF_CLASS + STORAGE, storage);
+        amounts.put(storageClass + CLASS_INFIX + STORAGE, storage);
       }
     });
     return new Amounts(amounts);
@@ -49,16 +49,16 @@ final class ClaimMeter implements Meter {
   @Override
   public Set<String> covered(Set<String> hard) {
     var covered = new HashSet<>(hard);
-    covered.removeIf(name -> !isOwn(name));
+    covered.removeIf(name -> !isTracked(name));
     return covered;
   }
 
   @Override
-  public boolean isWithin(Scope scope, ApiObject claim) {
+  public boolean matchesScope(Scope scope, ApiObject claim) {
     // While its volume is modified, a claim counts for the old class and the new one.
     var classes = attributesClasses(claim);
     return scope.name() == ResourceQuotaScope.VOLUME_ATTRIBUTES_CLASS
-        && (classes.isEmpty() ? scope.admits("") : classes.stream().anyMatch(scope::admits));
+        && (classes.isEmpty() ? scope.matches("") : classes.stream().anyMatch(scope::matches));
   }
 
   /** Rounds up: 1.1Gi is a fractional number of bytes, which a quota's status rejects for a storage class. */
@@ -67,9 +67,9 @@ final class ClaimMeter implements Meter {
     return whole.compareTo(storage.amount()) == 0 ? storage : Quantity.parse(whole.toPlainString());
   }
 
-  private static boolean isOwn(String name) {
+  private static boolean isTracked(String name) {
     return name.equals(CLAIMS) || name.equals(STORAGE) || name.equals("count/" + CLAIMS)
-        || name.endsWith(OF_CLASS + CLAIMS) || name.endsWith(OF_CLASS + STORAGE);
+        || name.endsWith(CLASS_INFIX + CLAIMS) || name.endsWith(CLASS_INFIX + STORAGE);
   }
 
   private static List<String> attributesClasses(ApiObject claim) {
@@ -77,6 +77,6 @@ final class ClaimMeter implements Meter {
   }
 
   private static String storageClass(PersistentVolumeClaim claim) {
-    return claim.metadata().annotations().find(OLD_FIELD).or(claim.spec()::storageClassName).orElse("");
+    return claim.metadata().annotations().find(BETA_CLASS_ANNOTATION).or(claim.spec()::storageClassName).orElse("");
   }
 }

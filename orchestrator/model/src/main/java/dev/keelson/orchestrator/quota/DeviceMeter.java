@@ -18,9 +18,9 @@ final class DeviceMeter implements Meter {
   static final String RESOURCE = "resourceclaims.resource.k8s.io";
 
   private static final String COUNT = "count/" + RESOURCE;
-  private static final String OF_CLASS = ".deviceclass.resource.k8s.io/devices";
+  private static final String CLASS_SUFFIX = ".deviceclass.resource.k8s.io/devices";
   /** A request for all devices may fill a whole allocation. */
-  private static final long ALL = 32;
+  private static final long DEVICES_MAX = 32;
 
   private final DeviceClaimLookup lookup;
   private final PodMeter pods;
@@ -41,7 +41,7 @@ final class DeviceMeter implements Meter {
       var alternatives =
           request.hasExactly() ? List.of(DeviceSubRequest.of(request.exactly().json())) : request.firstAvailable();
       for (var each : alternatives) {
-        long devices = each.allocationMode() == DeviceAllocationMode.ALL ? ALL : each.count();
+        long devices = each.allocationMode() == DeviceAllocationMode.ALL ? DEVICES_MAX : each.count();
         names(each.deviceClassName()).forEach(name -> most.merge(name, devices, Math::max));
       }
       most.forEach((name, count) -> amounts.merge(name, Quantity.parse(count.toString()), Quantity::plus));
@@ -52,7 +52,7 @@ final class DeviceMeter implements Meter {
   /** All names under which a quota can limit the devices of a class. */
   private List<String> names(String deviceClass) {
     var names = new ArrayList<String>();
-    names.add(deviceClass + OF_CLASS);
+    names.add(deviceClass + CLASS_SUFFIX);
     names.add(PodMeter.REQUESTS + PodClaims.CLASS_RESOURCE + deviceClass);
     lookup.deviceClass().apply(deviceClass).flatMap(found -> found.spec().extendedResourceName())
         .filter(name -> !name.isEmpty()).ifPresent(name -> names.add(PodMeter.REQUESTS + name));
@@ -61,7 +61,7 @@ final class DeviceMeter implements Meter {
 
   @Override
   public Set<String> covered(Set<String> hard) {
-    return hard.stream().filter(name -> name.equals(COUNT) || name.endsWith(OF_CLASS) || PodMeter.limitsExtended(name))
-        .collect(Collectors.toSet());
+    return hard.stream().filter(name -> name.equals(COUNT) || name.endsWith(CLASS_SUFFIX)
+        || PodMeter.limitsExtended(name)).collect(Collectors.toSet());
   }
 }

@@ -34,12 +34,12 @@ public interface Meter {
   /** Returns the names in {@code hard} that objects of this kind are charged to. */
   Set<String> covered(Set<String> hard);
 
-  default boolean isWithin(Scope scope, ApiObject object) {
+  default boolean matchesScope(Scope scope, ApiObject object) {
     return false;
   }
 
   /** Returns an error message if the object lacks requests or limits that these names require. */
-  default Optional<String> missing(Set<String> covered, ApiObject object) {
+  default Optional<String> constraintError(Set<String> covered, ApiObject object) {
     return Optional.empty();
   }
 }

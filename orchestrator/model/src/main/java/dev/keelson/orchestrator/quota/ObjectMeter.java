@@ -12,28 +12,28 @@ import java.util.Set;
 final class ObjectMeter implements Meter {
   static final Quantity ONE = Quantity.parse("1");
 
-  static final Set<String> SHORT = Set.of("configmaps", "secrets", "replicationcontrollers", "resourcequotas");
+  static final Set<String> SHORT_NAMES = Set.of("configmaps", "secrets", "replicationcontrollers", "resourcequotas");
 
-  private final Amounts one;
+  private final Amounts oneObject;
 
   ObjectMeter(String qualified) {
     var names = new HashMap<String, Quantity>();
     names.put("count/" + qualified, ONE);
-    if (SHORT.contains(qualified)) {
+    if (SHORT_NAMES.contains(qualified)) {
       names.put(qualified, ONE);
     }
-    this.one = new Amounts(Map.copyOf(names));
+    this.oneObject = new Amounts(Map.copyOf(names));
   }
 
   @Override
   public Amounts usage(ApiObject object) {
-    return one;
+    return oneObject;
   }
 
   @Override
   public Set<String> covered(Set<String> hard) {
     var covered = new HashSet<>(hard);
-    covered.retainAll(one.names());
+    covered.retainAll(oneObject.names());
     return covered;
   }
 }

@@ -30,7 +30,7 @@ final class PodMeter implements Meter {
   private static final List<String> COMPUTE = List.of("cpu", "memory", "ephemeral-storage");
 
   /** The resources that every container must specify if a quota limits them. Kubernetes adds no others. */
-  private static final Set<String> DEMANDED =
+  private static final Set<String> REQUIRED =
       Set.of("cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
 
   private final Instant now;
@@ -49,8 +49,8 @@ final class PodMeter implements Meter {
   public Amounts usage(ApiObject object) {
     var pod = Pod.of(object.json());
     var counted = new Amounts(Map.of(COUNT, ObjectMeter.ONE));
-    boolean isOverdue = end(pod).filter(end -> !end.isAfter(now)).isPresent();
-    if (PodPhases.isEnded(pod) || isOverdue) {
+    boolean isOverdue = countsUntil(pod).filter(end -> !end.isAfter(now)).isPresent();
+    if (PodPhases.isTerminal(pod) || isOverdue) {
       return counted;
     }
     var spec = Resizing.effectiveSpec(pod);
@@ -61,7 +61,7 @@ final class PodMeter implements Meter {
    * Returns when a terminating pod stops counting, for example on a lost node. Like Kubernetes, it adds the grace
    * period to a deletionTimestamp that already includes it, which allows for clock skew.
    */
-  static Optional<Instant> end(Pod pod) {
+  static Optional<Instant> countsUntil(Pod pod) {
     return pod.metadata().deletionTimestamp()
         .map(time -> time.plusSeconds(pod.metadata().deletionGracePeriodSeconds().orElse(0)));
   }
@@ -69,17 +69,17 @@ final class PodMeter implements Meter {
   @Override
   public Set<String> covered(Set<String> hard) {
     var covered = new HashSet<>(hard);
-    covered.removeIf(name -> !isOwn(name));
+    covered.removeIf(name -> !isTracked(name));
     return covered;
   }
 
   @Override
-  public boolean isWithin(Scope scope, ApiObject pod) {
-    return PodScopes.admit(scope, spec(pod));
+  public boolean matchesScope(Scope scope, ApiObject pod) {
+    return PodScopes.matches(scope, spec(pod));
   }
 
   @Override
-  public Optional<String> missing(Set<String> covered, ApiObject pod) {
+  public Optional<String> constraintError(Set<String> covered, ApiObject pod) {
     var lacking = new TreeMap<String, Set<String>>();
     var spec = spec(pod);
     if (PodAmounts.hasPodLevel(spec)) {
@@ -88,7 +88,7 @@ final class PodMeter implements Meter {
     for (var container : Containers.withResources(spec)) {
       var declared = compute(PodAmounts.requestsOf(container), PodAmounts.limitsOf(container)).names();
       covered.stream()
-          .filter(name -> DEMANDED.contains(name) && !declared.contains(name))
+          .filter(name -> REQUIRED.contains(name) && !declared.contains(name))
           .forEach(name -> lacking.computeIfAbsent(name, _ -> new TreeSet<>()).add(container.name()));
     }
     return lacking.isEmpty() ? Optional.empty() : Optional.of("must specify " + lacking.entrySet().stream()
@@ -121,7 +121,7 @@ final class PodMeter implements Meter {
     return new Amounts(amounts);
   }
 
-  private static boolean isOwn(String name) {
+  private static boolean isTracked(String name) {
     boolean compute = COMPUTE.stream().anyMatch(each ->
         name.equals(each) || name.equals(REQUESTS + each) || name.equals("limits." + each));
     boolean huge = name.startsWith(HUGE_PAGES) || name.startsWith(REQUESTS + HUGE_PAGES);

@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 final class PodScopes {
   private PodScopes() {}
 
-  static boolean admit(Scope scope, PodSpec spec) {
+  static boolean matches(Scope scope, PodSpec spec) {
     return switch (scope.name()) {
       case TERMINATING -> isTerminating(spec);
       case NOT_TERMINATING -> !isTerminating(spec);
       case BEST_EFFORT -> QosClass.of(spec) == QosClass.BEST_EFFORT;
       case NOT_BEST_EFFORT -> QosClass.of(spec) != QosClass.BEST_EFFORT;
-      case PRIORITY_CLASS -> scope.admits(spec.priorityClassName());
+      case PRIORITY_CLASS -> scope.matches(spec.priorityClassName());
       case CROSS_NAMESPACE_POD_AFFINITY -> hasCrossNamespaceAffinity(spec);
       default -> false;
     };

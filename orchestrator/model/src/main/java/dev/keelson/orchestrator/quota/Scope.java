@@ -21,7 +21,7 @@ public record Scope(ResourceQuotaScope name, ScopeSelectorOperator operator, Lis
   }
 
   /** Whether a value matches the scope; an empty value means that there is none. */
-  boolean admits(String value) {
+  boolean matches(String value) {
     return switch (operator) {
       case EXISTS -> !value.isEmpty();
       case DOES_NOT_EXIST -> value.isEmpty();

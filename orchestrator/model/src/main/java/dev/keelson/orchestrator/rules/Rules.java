@@ -45,16 +45,17 @@ public final class Rules {
   }
 
   /** Validates a new object, after name generation and defaulting. */
-  public <F extends FieldValue> List<FieldError> create(KindRules<F> rules, boolean namespaced, ObjectNode object) {
+  public <F extends FieldValue> List<FieldError> validateCreate(KindRules<F> rules, boolean namespaced,
+      ObjectNode object) {
     var errors = new ArrayList<FieldError>();
     var value = rules.cursor().apply(value(object, errors));
     if (rules.has(MetadataRule.CHECKED_LAST)) {
       rules.check().on(value);
     }
     if (errors.isEmpty()) {
-      var names = !value.legacyRules() && rules.has(MetadataRule.HOST_NAME) ? NameRule.LABEL : names(rules);
-      Metadata.created(Metadata.of(value), names, namespaced);
-      finalizers(rules, value);
+      var names = !value.legacyRules() && rules.has(MetadataRule.HOST_NAME) ? NameRule.LABEL : nameRule(rules);
+      Metadata.validateCreate(Metadata.of(value), names, namespaced);
+      checkFinalizers(rules, value);
     }
     if (!rules.has(MetadataRule.CHECKED_LAST)) {
       rules.check().on(value);
@@ -65,11 +66,11 @@ public final class Rules {
     return errors;
   }
 
-  private void changedPrefix(KindRules<?> rules, FieldValue now, FieldValue before) {
+  private void checkChangedPrefix(KindRules<?> rules, FieldValue now, FieldValue before) {
     var prefix = Metadata.of(now).generateName();
     if (!now.legacyRules() && !prefix.blank() && !prefix.sameAs(Metadata.of(before).generateName())
         && rules.has(MetadataRule.PREFIX_RECHECKED)) {
-      prefix.invalid(names(rules).prefixProblems(prefix.text()));
+      prefix.invalid(nameRule(rules).prefixProblems(prefix.text()));
     }
   }
 
@@ -77,52 +78,52 @@ public final class Rules {
     return error.path().matches("metadata\\.(name|generateName)") && error.reason().equals("FieldValueInvalid");
   }
 
-  public <F extends FieldValue> List<FieldError> update(KindRules<F> rules, ObjectNode object, ObjectNode old) {
-    return changed(rules.cursor(), object, old, (now, before) -> {
-      finalizers(rules, now);
-      changedPrefix(rules, now, before);
+  public <F extends FieldValue> List<FieldError> validateUpdate(KindRules<F> rules, ObjectNode object, ObjectNode old) {
+    return ratchetedErrors(rules.cursor(), object, old, (now, before) -> {
+      checkFinalizers(rules, now);
+      checkChangedPrefix(rules, now, before);
       rules.change().on(now, before);
     });
   }
 
   /** Validates a status update. All other fields have been copied from the old object. */
-  public <F extends FieldValue> List<FieldError> status(KindRules<F> rules, ObjectNode object, ObjectNode old) {
-    return changed(rules.cursor(), object, old, (now, before) -> {
+  public <F extends FieldValue> List<FieldError> validateStatus(KindRules<F> rules, ObjectNode object, ObjectNode old) {
+    return ratchetedErrors(rules.cursor(), object, old, (now, before) -> {
       if (!now.legacyRules() && !rules.has(MetadataRule.STATUS_IGNORES_FINALIZERS)) {
-        finalizers(rules, now);
+        checkFinalizers(rules, now);
       }
       if (rules.has(MetadataRule.STATUS_RECHECKS_PREFIX)) {
-        changedPrefix(rules, now, before);
+        checkChangedPrefix(rules, now, before);
       }
       rules.status().on(now, before);
     });
   }
 
   /** Validates an update of the {@code ephemeralcontainers} subresource. */
-  public List<FieldError> ephemeralContainers(ObjectNode pod, ObjectNode old) {
+  public List<FieldError> validateEphemeralContainers(ObjectNode pod, ObjectNode old) {
     // Not ratcheted: a mirror pod has the same error when nothing changes.
     var errors = new ArrayList<FieldError>();
-    PodChanges.ephemeralPossible(PodField.of(value(old, errors)));
-    return errors.isEmpty() ? changed(PodField::of, pod, old, PodChanges::ephemeralChanged) : errors;
+    PodChanges.checkEphemeralAllowed(PodField.of(value(old, errors)));
+    return errors.isEmpty() ? ratchetedErrors(PodField::of, pod, old, PodChanges::validateEphemeralUpdate) : errors;
   }
 
-  /** Validates an update of the {@code resize} subresource. */
-  public List<FieldError> resize(ObjectNode pod, ObjectNode old) {
+  /** Validates an update of the {@code validateResize} subresource. */
+  public List<FieldError> validateResize(ObjectNode pod, ObjectNode old) {
     // Only the spec's rules are ratcheted: a pod that cannot be resized has the same error when nothing changes.
     var errors = new ArrayList<FieldError>();
     var value = PodField.of(value(pod, errors));
     var before = PodField.of(value(old, new ArrayList<>()));
-    PodResizes.possible(value, before);
+    PodResizes.checkResizable(value, before);
     if (errors.isEmpty()) {
-      errors.addAll(changed(PodField::of, pod, old, (now, _) -> Pods.common(now)));
+      errors.addAll(ratchetedErrors(PodField::of, pod, old, (now, _) -> Pods.common(now)));
       PodResizes.check(value, before);
     }
     return errors;
   }
 
-  /** Validates an update of a CertificateSigningRequest's {@code approval} subresource. */
-  public List<FieldError> approval(ObjectNode request, ObjectNode old) {
-    return status(AccessRules.APPROVAL, request, old);
+  /** Validates an update of a CertificateSigningRequest's {@code validateApproval} subresource. */
+  public List<FieldError> validateApproval(ObjectNode request, ObjectNode old) {
+    return validateStatus(AccessRules.APPROVAL, request, old);
   }
 
   /**
@@ -131,7 +132,7 @@ public final class Rules {
    * @param subresource empty for the object itself
    * @param old missing at creation
    */
-  public List<FieldError> addresses(String kind, String subresource, JsonNode object, JsonNode old) {
+  public List<FieldError> validateAddresses(String kind, String subresource, JsonNode object, JsonNode old) {
     var errors = new ArrayList<FieldError>();
     var value = value(object, errors);
     switch (subresource) {
@@ -142,7 +143,7 @@ public final class Rules {
     return errors;
   }
 
-  private NameRule names(KindRules<?> rules) {
+  private NameRule nameRule(KindRules<?> rules) {
     return switch (rules.names()) {
       case OLD_LABEL -> release.has(Feature.RELAXED_SERVICE_NAME_VALIDATION) ? NameRule.LABEL : NameRule.OLD_LABEL;
       case ADDRESS -> release.atLeast(Release.V1_33) ? NameRule.STRICT_ADDRESS : NameRule.ADDRESS;
@@ -150,7 +151,7 @@ public final class Rules {
     };
   }
 
-  private static void finalizers(KindRules<?> rules, FieldValue object) {
+  private static void checkFinalizers(KindRules<?> rules, FieldValue object) {
     if (!rules.has(MetadataRule.ANY_FINALIZERS)) {
       Metadata.qualifiedFinalizers(Metadata.of(object));
     }
@@ -160,7 +161,7 @@ public final class Rules {
    * Returns an update's errors without those that the stored object already has (ratcheting). Error paths change when
    * list items move, so an invalid stored object also accepts any update that the legacy rules accept.
    */
-  private <F extends FieldValue> List<FieldError> changed(
+  private <F extends FieldValue> List<FieldError> ratchetedErrors(
       Function<FieldValue, F> cursor, ObjectNode object, ObjectNode old, Change<F> change) {
     var errors = errors(cursor, object, old, change);
     if (errors.isEmpty()) {
@@ -187,7 +188,7 @@ public final class Rules {
     var errors = new ArrayList<FieldError>();
     var value = cursor.apply(value(object, errors));
     var before = cursor.apply(value(old, new ArrayList<>()));
-    Metadata.updated(Metadata.of(value), Metadata.of(before));
+    Metadata.validateUpdate(Metadata.of(value), Metadata.of(before));
     change.on(value, before);
     return errors;
   }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * management work as for built-in kinds.
  */
 public final class CustomShapes {
-  private static final String OPEN = "x-kubernetes-preserve-unknown-fields";
+  private static final String PRESERVE_UNKNOWN = "x-kubernetes-preserve-unknown-fields";
 
   private final StructShape metadata;
   private final String groupVersion;
@@ -39,7 +39,7 @@ public final class CustomShapes {
       }
       fields.put("metadata", field("metadata", metadata, false, Optional.empty()));
     }
-    boolean open = isOpen(schema) || schema.path("additionalProperties").asBoolean();
+    boolean open = preservesUnknown(schema) || schema.path("additionalProperties").asBoolean();
     var struct = new StructShape(groupVersion, name, isAtomic(schema), open ? Origin.OPEN_SCHEMA : Origin.SCHEMA);
     fields.values().forEach(field -> struct.add(field, ""));
     return struct;
@@ -51,9 +51,9 @@ public final class CustomShapes {
   }
 
   /** Creates the field as a pointer, so that decoding preserves both absence and explicit zeros. */
-  private static Field field(String name, Shape shape, boolean required, Optional<JsonNode> initial) {
+  private static Field field(String name, Shape shape, boolean required, Optional<JsonNode> defaultValue) {
     var atomic = shape instanceof StructShape struct && struct.atomic();
-    return new Field(name, shape, required, true, true, atomic, PatchStrategy.NONE, initial);
+    return new Field(name, shape, required, true, true, atomic, PatchStrategy.NONE, defaultValue);
   }
 
   private Shape shape(String name, JsonNode schema) {
@@ -94,13 +94,13 @@ public final class CustomShapes {
   /** Returns the schema of the items, which inherit the list's x-kubernetes-preserve-unknown-fields. */
   private static JsonNode items(JsonNode list) {
     var items = list.path("items");
-    return isOpen(list) && items instanceof ObjectNode schema && !isOpen(items)
-        ? schema.deepCopy().put(OPEN, true)
+    return preservesUnknown(list) && items instanceof ObjectNode schema && !preservesUnknown(items)
+        ? schema.deepCopy().put(PRESERVE_UNKNOWN, true)
         : items;
   }
 
-  private static boolean isOpen(JsonNode schema) {
-    return schema.path(OPEN).asBoolean();
+  private static boolean preservesUnknown(JsonNode schema) {
+    return schema.path(PRESERVE_UNKNOWN).asBoolean();
   }
 
   private static boolean isAtomic(JsonNode schema) {

@@ -32,16 +32,16 @@ record FieldRow(
     return json.equals(INLINE);
   }
 
-  boolean marked(String marker) {
+  boolean hasMarker(String marker) {
     return markers.contains(marker);
   }
 
   /** Returns the value of the first marker with this name. */
   Optional<String> marker(String name) {
-    return all(name).stream().findFirst();
+    return markerValues(name).stream().findFirst();
   }
 
-  List<String> all(String name) {
+  List<String> markerValues(String name) {
     var values = new ArrayList<String>();
     for (var marker : markers) {
       if (marker.startsWith(name) && marker.startsWith("=", name.length())) {

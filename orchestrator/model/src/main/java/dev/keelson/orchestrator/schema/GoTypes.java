@@ -39,10 +39,10 @@ final class GoTypes {
   /** Go types that errors print without a package. */
   private static final Set<String> PREDECLARED = Set.of("string", "bool", "int32", "int64", "float64", "byte");
 
-  private final Table table;
+  private final SchemaRows table;
   private final Map<TypeName, StructShape> structs;
 
-  GoTypes(Table table, Map<TypeName, StructShape> structs) {
+  GoTypes(SchemaRows table, Map<TypeName, StructShape> structs) {
     this.table = table;
     this.structs = structs;
   }
@@ -50,7 +50,7 @@ final class GoTypes {
   Shape shape(FieldRow row, String groupVersion) {
     return switch (shape(row.goType(), groupVersion)) {
       case ListShape list -> list(row, list.items());
-      case MapShape map -> new MapShape(map.values(), row.marked("mapType=atomic"));
+      case MapShape map -> new MapShape(map.values(), row.hasMarker("mapType=atomic"));
       case StructShape struct -> struct;
       case ScalarShape scalar -> scalar;
       case AnyShape any -> any;
@@ -59,7 +59,7 @@ final class GoTypes {
 
   private static ListShape list(FieldRow row, Shape items) {
     return switch (row.marker("listType").orElse("atomic")) {
-      case "map" -> new ListShape(items, ListType.MAP, row.all("listMapKey"));
+      case "map" -> new ListShape(items, ListType.MAP, row.markerValues("listMapKey"));
       case "set" -> new ListShape(items, ListType.SET, List.of());
       default -> new ListShape(items, ListType.ATOMIC, List.of());
     };
@@ -98,11 +98,11 @@ final class GoTypes {
   }
 
   StructShape struct(String goType, String groupVersion) {
-    return known(goType, groupVersion).orElseThrow(
+    return findStruct(goType, groupVersion).orElseThrow(
         () -> new IllegalStateException("kube-schema.tsv: " + goType + " in " + groupVersion + " is not a struct"));
   }
 
-  Optional<StructShape> known(String goType, String groupVersion) {
+  Optional<StructShape> findStruct(String goType, String groupVersion) {
     return candidates(goType, groupVersion).stream()
         .filter(structs::containsKey)
         .map(structs::get)
@@ -110,25 +110,25 @@ final class GoTypes {
   }
 
   /** The type as Go's reflection prints it in errors: {@code []v1.Container}; without leading pointers. */
-  String printed(String goType, String groupVersion) {
+  String displayName(String goType, String groupVersion) {
     if (goType.startsWith("*")) {
-      return printed(goType.substring(1), groupVersion);
+      return displayName(goType.substring(1), groupVersion);
     }
     if (goType.startsWith("[]")) {
-      return "[]" + nested(goType.substring(2), groupVersion);
+      return "[]" + elementDisplayName(goType.substring(2), groupVersion);
     }
     if (goType.startsWith("map[")) {
       var key = goType.substring("map[".length(), goType.indexOf(']'));
-      return "map[" + printed(key, groupVersion) + "]" + nested(mapValue(goType), groupVersion);
+      return "map[" + displayName(key, groupVersion) + "]" + elementDisplayName(mapValue(goType), groupVersion);
     }
-    return printedName(goType, groupVersion);
+    return qualifiedName(goType, groupVersion);
   }
 
-  private String nested(String goType, String groupVersion) {
-    return (goType.startsWith("*") ? "*" : "") + printed(goType, groupVersion);
+  private String elementDisplayName(String goType, String groupVersion) {
+    return (goType.startsWith("*") ? "*" : "") + displayName(goType, groupVersion);
   }
 
-  private static String printedName(String goType, String groupVersion) {
+  private static String qualifiedName(String goType, String groupVersion) {
     if (PREDECLARED.contains(goType)) {
       return goType;
     }

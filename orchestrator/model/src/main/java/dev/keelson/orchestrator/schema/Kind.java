@@ -18,7 +18,7 @@ public record Kind(String group, String version, String kind, boolean clusterSco
     return group.isEmpty() ? version : group + "/" + version;
   }
 
-  static Map<String, Kind> byName(Table table, Map<TypeName, StructShape> types) {
+  static Map<String, Kind> byName(SchemaRows table, Map<TypeName, StructShape> types) {
     var kinds = new LinkedHashMap<String, Kind>();
     for (var row : table.kinds()) {
       var shape = types.get(row.name());
@@ -31,7 +31,7 @@ public record Kind(String group, String version, String kind, boolean clusterSco
     return kinds;
   }
 
-  private static Kind of(Table.KindRow row, StructShape shape) {
+  private static Kind of(SchemaRows.KindRow row, StructShape shape) {
     var groupVersion = row.name().groupVersion();
     var slash = groupVersion.indexOf('/');
     var folder = groupVersion.substring(0, slash);

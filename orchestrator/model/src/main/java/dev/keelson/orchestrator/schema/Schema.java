@@ -19,21 +19,21 @@ public final class Schema {
 
   /** Returns the table's bytes, which identify the version of everything derived from it. */
   public byte[] table() {
-    return Table.bytes();
+    return SchemaRows.bytes();
   }
 
   /** Returns the built-in schema. The first call reads it, which takes tens of milliseconds. */
   public static Schema load() {
-    return Loaded.SCHEMA;
+    return Holder.SCHEMA;
   }
 
   private static Schema read() {
-    var table = Table.read();
+    var table = SchemaRows.read();
     var types = new ShapeBuilder(table).build();
     return new Schema(types, Kind.byName(table, types));
   }
 
-  private static final class Loaded {
+  private static final class Holder {
     private static final Schema SCHEMA = read();
   }
 

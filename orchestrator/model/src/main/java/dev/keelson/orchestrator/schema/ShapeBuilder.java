@@ -10,11 +10,11 @@ import java.util.Map;
 
 /** Creates all structs first and then their fields, so that structs can refer to each other. Used by one thread. */
 final class ShapeBuilder {
-  private final Table table;
+  private final SchemaRows table;
   private final Map<TypeName, StructShape> structs = new LinkedHashMap<>();
   private final GoTypes types;
 
-  ShapeBuilder(Table table) {
+  ShapeBuilder(SchemaRows table) {
     this.table = table;
     this.types = new GoTypes(table, structs);
   }
@@ -54,7 +54,7 @@ final class ShapeBuilder {
 
   private void addField(StructShape struct, FieldRow row, String groupVersion) {
     var shape = types.shape(row, groupVersion);
-    var goType = types.printed(row.goType(), groupVersion);
+    var goType = types.displayName(row.goType(), groupVersion);
     var field = new Field(row.json(), shape, required(row), row.omitEmpty(),
         row.omitZero() || row.goType().startsWith("*"), atomic(row, shape), patch(row),
         row.marker("default").map(ShapeBuilder::json));
@@ -71,11 +71,11 @@ final class ShapeBuilder {
   }
 
   private static boolean required(FieldRow row) {
-    return row.marked("req") || (!row.omitEmpty() && !row.marked("opt"));
+    return row.hasMarker("req") || (!row.omitEmpty() && !row.hasMarker("opt"));
   }
 
   private static boolean atomic(FieldRow row, Shape shape) {
-    return shape instanceof StructShape struct && struct.atomic() && !row.marked("structType=granular");
+    return shape instanceof StructShape struct && struct.atomic() && !row.hasMarker("structType=granular");
   }
 
   private static PatchStrategy patch(FieldRow row) {
@@ -90,7 +90,7 @@ final class ShapeBuilder {
   /** Other names of structs, such as core/v1's List, lead to the same shape. */
   private void addAliases() {
     for (var alias : table.aliases().entrySet()) {
-      types.known(alias.getValue(), alias.getKey().groupVersion())
+      types.findStruct(alias.getValue(), alias.getKey().groupVersion())
           .ifPresent(struct -> structs.put(alias.getKey(), struct));
     }
   }

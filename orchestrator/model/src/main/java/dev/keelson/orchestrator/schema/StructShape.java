@@ -23,7 +23,7 @@ public final class StructShape implements Shape {
   private final List<String> goTypes = new ArrayList<>();
   private final Map<String, Integer> positions = new HashMap<>();
   private final List<Member> members = new ArrayList<>();
-  private final Map<Integer, Member> numbered = new HashMap<>();
+  private final Map<Integer, Member> membersByNumber = new HashMap<>();
 
   /** What defines the content of a struct. */
   enum Origin {
@@ -96,7 +96,7 @@ public final class StructShape implements Shape {
 
   /** Finds a member by its protobuf field number. */
   public Optional<Member> member(int number) {
-    return Optional.ofNullable(numbered.get(number));
+    return Optional.ofNullable(membersByNumber.get(number));
   }
 
   /** Called only while the shape is built. */
@@ -109,7 +109,7 @@ public final class StructShape implements Shape {
   /** Called only while the shape is built. */
   void add(Member member) {
     members.add(member);
-    numbered.put(member.number(), member);
+    membersByNumber.put(member.number(), member);
   }
 
   @Override

@@ -69,11 +69,11 @@ public record FieldSelector(List<Term> terms) {
   private static String unescaped(String value) {
     var text = new StringBuilder(value.length());
     for (var i = 0; i < value.length(); i++) {
-      var letter = value.charAt(i);
-      if (letter == ',' || letter == '=') {
-        throw Refusals.badRequest("invalid field selector: unescaped character in value: " + (int) letter);
+      var c = value.charAt(i);
+      if (c == ',' || c == '=') {
+        throw Refusals.badRequest("invalid field selector: unescaped character in value: " + (int) c);
       }
-      if (letter == '\\') {
+      if (c == '\\') {
         i++;
         if (i == value.length() || "\\,=".indexOf(value.charAt(i)) < 0) {
           throw Refusals.badRequest("invalid field selector: invalid escape sequence: "

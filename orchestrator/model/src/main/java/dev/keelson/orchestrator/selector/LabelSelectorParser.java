@@ -18,7 +18,7 @@ final class LabelSelectorParser {
   private int position;
 
   LabelSelectorParser(String text) {
-    tokens = Token.read(text);
+    tokens = Token.tokenize(text);
   }
 
   List<Requirement> requirements() {
@@ -53,7 +53,7 @@ final class LabelSelectorParser {
     }
     var key = next();
     if (key.type() != Token.Type.WORD) {
-      throw unable("found '%s', expected: identifier".formatted(key.text()));
+      throw requirementError("found '%s', expected: identifier".formatted(key.text()));
     }
     if (absent || at(Token.Type.END, Token.Type.COMMA)) {
       return checked(new Requirement(key.text(), absent ? Operator.ABSENT : Operator.EXISTS, List.of()));
@@ -65,7 +65,7 @@ final class LabelSelectorParser {
 
   private static Requirement checked(Requirement requirement) {
     requirement.problem().ifPresent(problem -> {
-      throw unable(problem);
+      throw requirementError(problem);
     });
     return requirement;
   }
@@ -80,7 +80,7 @@ final class LabelSelectorParser {
       case "!=" -> Operator.NOT_EQUALS;
       case ">" -> Operator.GREATER;
       case "<" -> Operator.LESS;
-      default -> throw unable("found '%s', expected: %s".formatted(token.text(), BINARY_OPERATORS));
+      default -> throw requirementError("found '%s', expected: %s".formatted(token.text(), BINARY_OPERATORS));
     };
   }
 
@@ -91,7 +91,7 @@ final class LabelSelectorParser {
     }
     var token = next();
     if (token.type() != Token.Type.WORD) {
-      throw unable("found '%s', expected: identifier".formatted(token.text()));
+      throw requirementError("found '%s', expected: identifier".formatted(token.text()));
     }
     return token.text();
   }
@@ -100,10 +100,10 @@ final class LabelSelectorParser {
   private Set<String> values() {
     var open = next();
     if (open.type() != Token.Type.OPEN) {
-      throw unable("found '%s' expected: '('".formatted(open.text()));
+      throw requirementError("found '%s' expected: '('".formatted(open.text()));
     }
     if (!at(Token.Type.WORD, Token.Type.COMMA, Token.Type.CLOSE)) {
-      throw unable("found '%s', expected: ',', ')' or identifier".formatted(peek().text()));
+      throw requirementError("found '%s', expected: ',', ')' or identifier".formatted(peek().text()));
     }
     var values = new TreeSet<String>();
     while (true) {
@@ -113,7 +113,7 @@ final class LabelSelectorParser {
         return values;
       }
       if (token.type() != Token.Type.COMMA) {
-        throw unable("found '%s', expected: ',' or ')'".formatted(token.text()));
+        throw requirementError("found '%s', expected: ',' or ')'".formatted(token.text()));
       }
     }
   }
@@ -133,7 +133,7 @@ final class LabelSelectorParser {
     return Set.of(types).contains(peek().type());
   }
 
-  private static Refusal unable(String why) {
+  private static Refusal requirementError(String why) {
     return refusal("unable to parse requirement: " + why);
   }
 

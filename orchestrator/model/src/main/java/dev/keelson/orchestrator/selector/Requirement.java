@@ -18,9 +18,9 @@ public record Requirement(String key, Operator operator, List<String> values) {
 
   /** Returns Kubernetes' parse error if the requirement is invalid. */
   Optional<String> problem() {
-    var wrongKey = Labels.key(key);
-    if (!wrongKey.isEmpty()) {
-      return Optional.of("<nil>: Invalid value: \"" + key + "\": " + String.join("; ", wrongKey));
+    var keyProblems = Labels.keyErrors(key);
+    if (!keyProblems.isEmpty()) {
+      return Optional.of("<nil>: Invalid value: \"" + key + "\": " + String.join("; ", keyProblems));
     }
     if (operator == Operator.GREATER || operator == Operator.LESS) {
       return values.stream().filter(value -> number(value).isEmpty()).findFirst()
@@ -28,10 +28,10 @@ public record Requirement(String key, Operator operator, List<String> values) {
               + "\": for 'Gt', 'Lt' operators, the value must be an integer");
     }
     for (var i = 0; i < values.size(); i++) {
-      var wrong = Labels.value(values.get(i));
-      if (!wrong.isEmpty()) {
+      var valueProblems = Labels.valueErrors(values.get(i));
+      if (!valueProblems.isEmpty()) {
         return Optional.of("values[" + i + "][" + key + "]: Invalid value: \"" + values.get(i) + "\": "
-            + String.join("; ", wrong));
+            + String.join("; ", valueProblems));
       }
     }
     return Optional.empty();

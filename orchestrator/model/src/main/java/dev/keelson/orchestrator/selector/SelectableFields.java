@@ -16,13 +16,13 @@ public final class SelectableFields {
   public static final SelectableFields NAMES = new SelectableFields(false);
 
   /** The paths of a field, in order of preference, and its value if all are empty. */
-  private record Place(List<List<String>> paths, String initial) {}
+  private record Source(List<List<String>> paths, String initial) {}
 
-  private final boolean named;
-  private final Map<String, Place> places = new HashMap<>();
+  private final boolean hasOwnFields;
+  private final Map<String, Source> sources = new HashMap<>();
 
-  private SelectableFields(boolean named, String... fields) {
-    this.named = named;
+  private SelectableFields(boolean hasOwnFields, String... fields) {
+    this.hasOwnFields = hasOwnFields;
     add("metadata.name");
     add("metadata.namespace");
     List.of(fields).forEach(this::add);
@@ -34,7 +34,7 @@ public final class SelectableFields {
     var left = equals < 0 ? row : row.substring(0, equals);
     var colon = left.indexOf(':');
     var paths = List.of(left.substring(colon + 1).split("\\|")).stream().map(path -> List.of(path.split("\\.")));
-    places.put(colon < 0 ? left : left.substring(0, colon), new Place(paths.toList(), initial));
+    sources.put(colon < 0 ? left : left.substring(0, colon), new Source(paths.toList(), initial));
   }
 
   /**
@@ -55,8 +55,8 @@ public final class SelectableFields {
   /** Refuses a selector that names another field, with 400. */
   public void check(FieldSelector selector) {
     for (var term : selector.terms()) {
-      if (!places.containsKey(term.field())) {
-        throw Refusals.badRequest(named
+      if (!sources.containsKey(term.field())) {
+        throw Refusals.badRequest(hasOwnFields
             ? "field label not supported: " + term.field()
             : "\"%s\" is not a known field selector: only \"metadata.name\", \"metadata.namespace\""
                 .formatted(term.field()));
@@ -65,16 +65,16 @@ public final class SelectableFields {
   }
 
   public Set<String> names() {
-    return Set.copyOf(places.keySet());
+    return Set.copyOf(sources.keySet());
   }
 
   /** Returns a field's value; its initial value, by default empty, if the object lacks it. */
   public String value(String field, JsonNode object) {
-    var place = places.get(field);
-    if (place == null) {
+    var source = sources.get(field);
+    if (source == null) {
       return "";
     }
-    for (var path : place.paths) {
+    for (var path : source.paths) {
       var node = object;
       for (var step : path) {
         node = node.path(step);
@@ -84,7 +84,7 @@ public final class SelectableFields {
         return text;
       }
     }
-    return place.initial;
+    return source.initial;
   }
 
   /** Uses the first entry of a list of addresses, such as {@code status.podIPs}. */

@@ -26,7 +26,7 @@ record Token(Type type, String text) {
   }
 
   /** Splits a selector into tokens, the last of which is {@link Type#END}. */
-  static List<Token> read(String text) {
+  static List<Token> tokenize(String text) {
     var tokens = new ArrayList<Token>();
     var at = 0;
     while (at < text.length()) {
@@ -67,11 +67,11 @@ record Token(Type type, String text) {
     };
   }
 
-  private static boolean isBlank(char letter) {
-    return letter == ' ' || letter == '\t' || letter == '\r' || letter == '\n';
+  private static boolean isBlank(char c) {
+    return c == ' ' || c == '\t' || c == '\r' || c == '\n';
   }
 
-  private static boolean isSpecial(char letter) {
-    return "=!(),><".indexOf(letter) >= 0;
+  private static boolean isSpecial(char c) {
+    return "=!(),><".indexOf(c) >= 0;
   }
 }

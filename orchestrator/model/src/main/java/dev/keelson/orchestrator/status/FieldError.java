@@ -33,20 +33,20 @@ public record FieldError(String path, String reason, String body) {
   }
 
   public static FieldError required(String path, String detail) {
-    return new FieldError(path, "FieldValueRequired", "Required value" + tail(detail));
+    return new FieldError(path, "FieldValueRequired", "Required value" + detailSuffix(detail));
   }
 
   public static FieldError invalid(String path, JsonNode value, String detail) {
-    return new FieldError(path, "FieldValueInvalid", "Invalid value: " + shown(value) + tail(detail));
+    return new FieldError(path, "FieldValueInvalid", "Invalid value: " + formatValue(value) + detailSuffix(detail));
   }
 
   public static FieldError invalid(String path, String value, String detail) {
-    return new FieldError(path, "FieldValueInvalid", "Invalid value: " + GoQuote.quote(value) + tail(detail));
+    return new FieldError(path, "FieldValueInvalid", "Invalid value: " + GoQuote.quote(value) + detailSuffix(detail));
   }
 
   /** Returns an error that does not show the value. */
   public static FieldError invalid(String path, String detail) {
-    return new FieldError(path, "FieldValueInvalid", "Invalid value" + tail(detail));
+    return new FieldError(path, "FieldValueInvalid", "Invalid value" + detailSuffix(detail));
   }
 
   /** The values of a set are sorted, those of a list keep their order. */
@@ -58,11 +58,11 @@ public record FieldError(String path, String reason, String body) {
   }
 
   public static FieldError duplicate(String path, JsonNode value) {
-    return new FieldError(path, "FieldValueDuplicate", "Duplicate value: " + shown(value));
+    return new FieldError(path, "FieldValueDuplicate", "Duplicate value: " + formatValue(value));
   }
 
   public static FieldError forbidden(String path, String detail) {
-    return new FieldError(path, "FieldValueForbidden", "Forbidden" + tail(detail));
+    return new FieldError(path, "FieldValueForbidden", "Forbidden" + detailSuffix(detail));
   }
 
   public static FieldError notFound(String path, String value) {
@@ -79,7 +79,8 @@ public record FieldError(String path, String reason, String body) {
   }
 
   public static FieldError type(String path, String value, String detail) {
-    return new FieldError(path, "FieldValueTypeInvalid", "Invalid value: " + GoQuote.quote(value) + tail(detail));
+    return new FieldError(path, "FieldValueTypeInvalid", "Invalid value: " + GoQuote.quote(value)
+        + detailSuffix(detail));
   }
 
   /** Formats a list of strings like Go's %#v. */
@@ -102,11 +103,11 @@ public record FieldError(String path, String reason, String body) {
     return new Cause(reason, body, path);
   }
 
-  private static String shown(JsonNode value) {
+  private static String formatValue(JsonNode value) {
     return value.isTextual() ? GoQuote.quote(value.textValue()) : value.toString();
   }
 
-  private static String tail(String detail) {
+  private static String detailSuffix(String detail) {
     return detail.isEmpty() ? "" : ": " + detail;
   }
 }

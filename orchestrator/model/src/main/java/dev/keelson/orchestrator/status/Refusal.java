@@ -37,7 +37,7 @@ public final class Refusal extends RuntimeException {
     this(reason, reason.code(), message, Optional.empty());
   }
 
-  public Refusal continuing(String token) {
+  public Refusal withContinueToken(String token) {
     return new Refusal(reason, code, text(), details, token);
   }
 
@@ -64,7 +64,7 @@ public final class Refusal extends RuntimeException {
   }
 
   /** Whether the whole resource was not found: it is not served, or not in this version. */
-  public boolean isOfUnknownResource() {
+  public boolean isUnknownResource() {
     return reason == Reason.NOT_FOUND && details.map(each -> each.name().isEmpty()).orElse(true);
   }
 

@@ -24,10 +24,10 @@ public final class ClientCertificates {
   private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2"; // RFC 5280, section 4.2.1.12
   private static final String ANY_PURPOSE = "2.5.29.37.0";
 
-  private record Known(User user, Instant since, Instant until) {}
+  private record Verified(User user, Instant since, Instant until) {}
 
   /** The CAs with their cache, so that replacing the CAs also drops the verified certificates. */
-  private record Trust(List<X509Certificate> authorities, VerifiedCache<Known> known) {
+  private record Trust(List<X509Certificate> authorities, VerifiedCache<Verified> known) {
     Trust(List<X509Certificate> authorities) {
       this(authorities, new VerifiedCache<>(VerifiedCache.ENTRIES_MAX));
     }
@@ -70,13 +70,13 @@ public final class ClientCertificates {
     var now = clock.instant();
     var leaf = der(chain.getFirst());
     var key = VerifiedCache.key(leaf);
-    var found = known.find(key).filter(one -> !now.isBefore(one.since) && now.isBefore(one.until));
+    var found = known.find(key).filter(each -> !now.isBefore(each.since) && now.isBefore(each.until));
     if (found.isPresent()) {
       return Optional.of(found.get().user);
     }
     var until = verify(chain, anchors, now);
     var user = user(chain.getFirst(), leaf);
-    user.ifPresent(one -> known.put(key, new Known(one, now, until)));
+    user.ifPresent(each -> known.put(key, new Verified(each, now, until)));
     return user;
   }
 
@@ -93,7 +93,7 @@ public final class ClientCertificates {
       parameters.setDate(Date.from(now));
       var certPath = CertificateFactory.getInstance("X.509").generateCertPath(path);
       CertPathValidator.getInstance("PKIX").validate(certPath, parameters);
-      return path.stream().map(one -> one.getNotAfter().toInstant()).min(Instant::compareTo).orElse(now);
+      return path.stream().map(each -> each.getNotAfter().toInstant()).min(Instant::compareTo).orElse(now);
     } catch (GeneralSecurityException refused) {
       throw new BadCredentials("x509: " + refused.getMessage());
     }

@@ -32,7 +32,7 @@ public record User(String name, String uid, List<String> groups, Map<String, Lis
     return isIn(Names.AUTHENTICATED) && !name.equals(Names.ANONYMOUS);
   }
 
-  public User and(String group) {
+  public User withGroup(String group) {
     return isIn(group) ? this : new User(name, uid, Stream.concat(groups.stream(), Stream.of(group)).toList(), extra);
   }
 }

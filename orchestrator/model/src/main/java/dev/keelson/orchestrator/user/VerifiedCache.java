@@ -16,11 +16,11 @@ public final class VerifiedCache<V> {
   /** Enough for every kubelet and controller of a large cluster. */
   public static final int ENTRIES_MAX = 10_000;
 
-  private record Halves<V>(Map<ByteBuffer, V> young, Map<ByteBuffer, V> old) {}
+  private record Generations<V>(Map<ByteBuffer, V> young, Map<ByteBuffer, V> old) {}
 
   private final int entriesMax;
-  private final AtomicReference<Halves<V>> halves =
-      new AtomicReference<>(new Halves<>(new ConcurrentHashMap<>(), Map.of()));
+  private final AtomicReference<Generations<V>> generations =
+      new AtomicReference<>(new Generations<>(new ConcurrentHashMap<>(), Map.of()));
 
   public VerifiedCache(int entriesMax) {
     this.entriesMax = entriesMax;
@@ -31,21 +31,21 @@ public final class VerifiedCache<V> {
   }
 
   public Optional<V> find(ByteBuffer key) {
-    var now = halves.get();
-    var young = now.young.get(key);
+    var current = generations.get();
+    var young = current.young.get(key);
     if (young != null) {
       return Optional.of(young);
     }
-    var old = Optional.ofNullable(now.old.get(key));
+    var old = Optional.ofNullable(current.old.get(key));
     old.ifPresent(value -> put(key, value));
     return old;
   }
 
   public void put(ByteBuffer key, V value) {
-    var now = halves.get();
-    if (now.young.size() >= entriesMax / 2) {
-      halves.compareAndSet(now, new Halves<>(new ConcurrentHashMap<>(), now.young));
+    var current = generations.get();
+    if (current.young.size() >= entriesMax / 2) {
+      generations.compareAndSet(current, new Generations<>(new ConcurrentHashMap<>(), current.young));
     }
-    halves.get().young.put(key, value);
+    generations.get().young.put(key, value);
   }
 }

@@ -22,20 +22,20 @@ final class CronField {
 
   private static long range(String part, int min, int max, List<String> names) {
     var stepped = part.split("/", -1);
-    var ends = stepped[0].split("-", -1);
+    var bounds = stepped[0].split("-", -1);
     if (stepped.length > 2) {
       throw new InvalidValue("too many slashes: " + part);
     }
-    if (ends.length > 2) {
+    if (bounds.length > 2) {
       throw new InvalidValue("too many hyphens: " + part);
     }
-    var any = ends[0].equals("*") || ends[0].equals("?");
-    var from = any ? min : number(ends[0], min, names);
-    var to = any ? max : ends.length == 2 ? number(ends[1], min, names) : from;
+    var any = bounds[0].equals("*") || bounds[0].equals("?");
+    var from = any ? min : number(bounds[0], min, names);
+    var to = any ? max : bounds.length == 2 ? number(bounds[1], min, names) : from;
     var step = 1;
     if (stepped.length == 2) {
       step = number(stepped[1], 0, List.of());
-      to = ends.length == 1 && !any ? max : to;
+      to = bounds.length == 1 && !any ? max : to;
     }
     check(part, from, to, step, min, max);
     var bits = 0L;

@@ -11,7 +11,7 @@ import java.util.Map;
  */
 public record CronSchedule(long minutes, long hours, long days, long months, long weekdays, boolean eitherDay) {
   private static final int CHARACTERS_MAX = 1_000;
-  private static final Map<String, String> NAMED = Map.of("@yearly", "0 0 1 1 *", "@annually", "0 0 1 1 *",
+  private static final Map<String, String> DESCRIPTORS = Map.of("@yearly", "0 0 1 1 *", "@annually", "0 0 1 1 *",
       "@monthly", "0 0 1 * *", "@weekly", "0 0 * * 0", "@daily", "0 0 * * *", "@midnight", "0 0 * * *",
       "@hourly", "0 * * * *");
   private static final List<String> MONTHS =
@@ -27,7 +27,7 @@ public record CronSchedule(long minutes, long hours, long days, long months, lon
       throw new InvalidValue("expected exactly 5 fields, found more");
     }
     var bare = withoutZone(text);
-    var fields = List.of((bare.startsWith("@") ? named(bare) : bare).strip().split("\\s+"));
+    var fields = List.of((bare.startsWith("@") ? expandDescriptor(bare) : bare).strip().split("\\s+"));
     if (fields.size() != 5) {
       throw new InvalidValue("expected exactly 5 fields, found %d: [%s]"
           .formatted(fields.size(), String.join(" ", fields)));
@@ -50,8 +50,8 @@ public record CronSchedule(long minutes, long hours, long days, long months, lon
     return blank < 0 ? "" : text.substring(blank).strip();
   }
 
-  private static String named(String name) {
-    var fields = NAMED.get(name);
+  private static String expandDescriptor(String name) {
+    var fields = DESCRIPTORS.get(name);
     if (fields != null || name.startsWith("@every ")) {
       return fields == null ? "* * * * *" : fields;
     }

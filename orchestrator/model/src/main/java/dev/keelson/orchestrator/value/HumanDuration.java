@@ -24,14 +24,14 @@ public final class HumanDuration {
     }
     var minutes = seconds / 60;
     if (minutes < 10) {
-      return two(minutes, "m", seconds % 60, "s");
+      return twoUnits(minutes, "m", seconds % 60, "s");
     }
     if (minutes < 180) {
       return minutes + "m";
     }
     var hours = minutes / 60;
     if (hours < 8) {
-      return two(hours, "h", minutes % 60, "m");
+      return twoUnits(hours, "h", minutes % 60, "m");
     }
     return hours < 48 ? hours + "h" : days(hours);
   }
@@ -39,15 +39,15 @@ public final class HumanDuration {
   private static String days(long hours) {
     var days = hours / 24;
     if (days < 8) {
-      return two(days, "d", hours % 24, "h");
+      return twoUnits(days, "d", hours % 24, "h");
     }
     if (days < 2 * YEAR_DAYS) {
       return days + "d";
     }
-    return days < 8 * YEAR_DAYS ? two(days / YEAR_DAYS, "y", days % YEAR_DAYS, "d") : days / YEAR_DAYS + "y";
+    return days < 8 * YEAR_DAYS ? twoUnits(days / YEAR_DAYS, "y", days % YEAR_DAYS, "d") : days / YEAR_DAYS + "y";
   }
 
-  private static String two(long large, String largeUnit, long small, String smallUnit) {
+  private static String twoUnits(long large, String largeUnit, long small, String smallUnit) {
     return large + largeUnit + (small == 0 ? "" : small + smallUnit);
   }
 }

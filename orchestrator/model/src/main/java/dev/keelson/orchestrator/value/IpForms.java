@@ -35,7 +35,7 @@ public final class IpForms {
 
   /** Reports an ambiguous or non-canonical spelling. */
   public static List<String> nonCanonicalAddress(String address) {
-    return isMapped(address) ? ambiguousAddress(address) : differs(address, canonical(address));
+    return isMapped(address) ? ambiguousAddress(address) : nonCanonicalErrors(address, canonical(address));
   }
 
   public static List<String> ambiguousNetwork(String cidr) {
@@ -51,7 +51,7 @@ public final class IpForms {
   /** Reports an ambiguous or non-canonical spelling. */
   public static List<String> nonCanonicalNetwork(String cidr) {
     var problems = ambiguousNetwork(cidr);
-    return problems.isEmpty() ? differs(cidr, IpNetwork.parse(cidr).orElseThrow().toString()) : problems;
+    return problems.isEmpty() ? nonCanonicalErrors(cidr, IpNetwork.parse(cidr).orElseThrow().toString()) : problems;
   }
 
   /** Whether the prefix length has a leading zero, as in {@code 10.0.0.0/08}. */
@@ -68,7 +68,7 @@ public final class IpForms {
     return cidr.substring(0, cidr.indexOf('/'));
   }
 
-  private static List<String> differs(String text, String canonical) {
+  private static List<String> nonCanonicalErrors(String text, String canonical) {
     return text.equals(canonical) ? List.of() : List.of("must be in canonical form (\"" + canonical + "\")");
   }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
 public record IpNetwork(IpNumber base, int length) {
   /** Returns empty if the text is not a CIDR. Bits beyond the prefix are ignored. */
   public static Optional<IpNetwork> parse(String cidr) {
-    if (!IpSyntax.network(cidr).isEmpty()) {
+    if (!IpSyntax.cidrErrors(cidr).isEmpty()) {
       return Optional.empty();
     }
     int slash = cidr.indexOf('/');
@@ -21,7 +21,7 @@ public record IpNetwork(IpNumber base, int length) {
   }
 
   /** The number of its addresses without the first and the last one. */
-  public BigInteger hosts() {
+  public BigInteger hostCount() {
     return BigInteger.ONE.shiftLeft(base.bits() - length).subtract(BigInteger.TWO).max(BigInteger.ZERO);
   }
 
@@ -32,7 +32,7 @@ public record IpNetwork(IpNumber base, int length) {
     }
     var other = IpNumber.of(address);
     var offset = other.number().subtract(base.number());
-    return other.bits() == base.bits() && offset.signum() > 0 && offset.compareTo(hosts()) <= 0;
+    return other.bits() == base.bits() && offset.signum() > 0 && offset.compareTo(hostCount()) <= 0;
   }
 
   /** The canonical form. */

@@ -15,7 +15,7 @@ public record IpNumber(int bits, BigInteger number) {
     return new IpNumber(bytes.length * Byte.SIZE, new BigInteger(1, bytes));
   }
 
-  public boolean isSix() {
+  public boolean isV6() {
     return bits > Integer.SIZE;
   }
 
@@ -34,7 +34,7 @@ public record IpNumber(int bits, BigInteger number) {
   /** Returns the canonical form. */
   @Override
   public String toString() {
-    if (!isSix()) {
+    if (!isV6()) {
       int value = number.intValue();
       return "%d.%d.%d.%d".formatted(value >>> 24, (value >> 16) & 0xff, (value >> 8) & 0xff, value & 0xff);
     }

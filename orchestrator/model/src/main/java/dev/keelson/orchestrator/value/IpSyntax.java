@@ -20,12 +20,12 @@ public final class IpSyntax {
 
   private IpSyntax() {}
 
-  public static List<String> address(String text) {
+  public static List<String> addressErrors(String text) {
     return parse(text).isPresent() ? List.of() : List.of(NOT_AN_ADDRESS);
   }
 
   /** Checks a CIDR. Host bits are allowed, since many users write {@code 10.9.8.7/24}. */
-  public static List<String> network(String text) {
+  public static List<String> cidrErrors(String text) {
     var slash = text.indexOf('/');
     var address = slash < 0 ? Optional.<InetAddress>empty() : parse(text.substring(0, slash));
     return address.isPresent() && bitsFit(text.substring(slash + 1), address.get())
@@ -33,7 +33,7 @@ public final class IpSyntax {
   }
 
   private static boolean bitsFit(String bits, InetAddress address) {
-    return bits.length() <= 3 && !bits.isEmpty() && bits.chars().allMatch(digit -> Syntax.digit((char) digit))
+    return bits.length() <= 3 && !bits.isEmpty() && bits.chars().allMatch(digit -> Syntax.isDigit((char) digit))
         && Integer.parseInt(bits) <= address.getAddress().length * 8;
   }
 
@@ -57,7 +57,7 @@ public final class IpSyntax {
   }
 
   /** Checks an object's name that must be a canonical IP address. */
-  static List<String> canonical(String name) {
+  static List<String> canonicalErrors(String name) {
     return parse(name)
         .map(address -> text(address).equals(name)
             ? List.<String>of() : List.of("must be a canonical format IP address"))
@@ -72,9 +72,9 @@ public final class IpSyntax {
   public static String text(InetAddress address) {
     var text = ":" + address.getHostAddress() + ":";
     for (int zeros = GROUPS; zeros > 1; zeros--) {
-      var row = ":0".repeat(zeros) + ":";
-      if (text.contains(row)) {
-        text = text.replaceFirst(row, "::");
+      var zeroRun = ":0".repeat(zeros) + ":";
+      if (text.contains(zeroRun)) {
+        text = text.replaceFirst(zeroRun, "::");
         break;
       }
     }

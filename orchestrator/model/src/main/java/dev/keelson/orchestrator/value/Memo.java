@@ -26,11 +26,11 @@ public final class Memo<V> {
     if (text.length() > CHARACTERS_MAX) {
       return function.apply(text);
     }
-    int at = Math.floorMod(text.hashCode(), SLOTS);
-    var slot = slots.get(at);
+    int index = Math.floorMod(text.hashCode(), SLOTS);
+    var slot = slots.get(index);
     if (slot == null || !slot.text().equals(text)) {
       slot = new Slot<>(text, function.apply(text));
-      slots.set(at, slot);
+      slots.set(index, slot);
     }
     return slot.value();
   }

@@ -19,19 +19,19 @@ public enum NameRule {
 
   public List<String> problems(String name) {
     return switch (this) {
-      case SUBDOMAIN -> Names.subdomain(name);
-      case LABEL -> Names.label(name);
-      case OLD_LABEL -> Names.oldLabel(name);
-      case PATH_SEGMENT, RBAC -> Names.pathSegment(name);
-      case ADDRESS -> IpSyntax.canonical(name);
+      case SUBDOMAIN -> Names.subdomainErrors(name);
+      case LABEL -> Names.labelErrors(name);
+      case OLD_LABEL -> Names.dns1035LabelErrors(name);
+      case PATH_SEGMENT, RBAC -> Names.pathSegmentErrors(name);
+      case ADDRESS -> IpSyntax.canonicalErrors(name);
       case STRICT_ADDRESS ->
-          IpSyntax.parse(name).isPresent() ? IpForms.nonCanonicalAddress(name) : IpSyntax.address(name);
+          IpSyntax.parse(name).isPresent() ? IpForms.nonCanonicalAddress(name) : IpSyntax.addressErrors(name);
     };
   }
 
   /** Checks a {@code generateName}, which may end with a dash because a suffix follows. */
   public List<String> prefixProblems(String prefix) {
-    return this == PATH_SEGMENT ? Names.pathSegmentPrefix(prefix) : problems(withoutLastDash(prefix));
+    return this == PATH_SEGMENT ? Names.pathPrefixErrors(prefix) : problems(withoutLastDash(prefix));
   }
 
   private static String withoutLastDash(String prefix) {

@@ -38,7 +38,7 @@ record QuantityText(BigDecimal number, int exponent, Quantity.Form form) {
     if (text.length() > TEXT_CHARS_MAX) {
       throw new InvalidValue(WRONG_NUMBER);
     }
-    var numberEnd = skipDigits(text, signed(text, 0));
+    var numberEnd = skipDigits(text, skipSign(text, 0));
     if (numberEnd < text.length() && text.charAt(numberEnd) == '.') {
       numberEnd = skipDigits(text, numberEnd + 1);
     }
@@ -51,7 +51,7 @@ record QuantityText(BigDecimal number, int exponent, Quantity.Form form) {
     while (at < text.length() && SUFFIX_LETTERS.indexOf(text.charAt(at)) >= 0) {
       at++;
     }
-    if (skipDigits(text, signed(text, at)) < text.length()) {
+    if (skipDigits(text, skipSign(text, at)) < text.length()) {
       throw new InvalidValue(WRONG_FORMAT);
     }
   }
@@ -115,7 +115,7 @@ record QuantityText(BigDecimal number, int exponent, Quantity.Form form) {
     return DECIMAL_SUFFIXES.get((exponent - SMALLEST_DECIMAL_EXPONENT) / 3);
   }
 
-  private static int signed(String text, int at) {
+  private static int skipSign(String text, int at) {
     return at < text.length() && (text.charAt(at) == '-' || text.charAt(at) == '+') ? at + 1 : at;
   }
 

@@ -27,7 +27,7 @@ public final class SchemaDuration {
   /** Returns empty if no amount has a known unit, or one is too large. Kubernetes ignores all other text. */
   public static Optional<Duration> find(String text) {
     try {
-      return GoDuration.find(text).or(() -> AMOUNT.matcher(text).results()
+      return GoDuration.tryParse(text).or(() -> AMOUNT.matcher(text).results()
           .flatMap(amount -> unit(amount.group(2)).map(unit -> unit.multipliedBy(Long.parseLong(amount.group(1)))))
           .reduce(Duration::plus));
     } catch (ArithmeticException | NumberFormatException _) {

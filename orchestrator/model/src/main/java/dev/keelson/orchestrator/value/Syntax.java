@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
 final class Syntax {
   private Syntax() {}
 
-  static String explained(String rule, String expression, String... examples) {
-    return rule + " (" + (examples.length == 0 ? "" : eg(examples)) + "regex used for validation is '" + expression
-        + "')";
+  static String regexError(String rule, String expression, String... examples) {
+    return rule + " (" + (examples.length == 0 ? "" : formatExamples(examples)) + "regex used for validation is '"
+        + expression + "')";
   }
 
-  private static String eg(String... examples) {
+  private static String formatExamples(String... examples) {
     return List.of(examples).stream().map(example -> "'" + example + "', ")
         .collect(Collectors.joining(" or ", "e.g. ", ""));
   }
@@ -24,15 +24,15 @@ final class Syntax {
     return "must be no more than " + charactersMax + " characters";
   }
 
-  static boolean lower(char letter) {
-    return letter >= 'a' && letter <= 'z';
+  static boolean isLower(char c) {
+    return c >= 'a' && c <= 'z';
   }
 
-  static boolean digit(char letter) {
-    return letter >= '0' && letter <= '9';
+  static boolean isDigit(char c) {
+    return c >= '0' && c <= '9';
   }
 
-  static boolean alphanumeric(char letter) {
-    return lower(letter) || (letter >= 'A' && letter <= 'Z') || digit(letter);
+  static boolean isAlphanumeric(char c) {
+    return isLower(c) || (c >= 'A' && c <= 'Z') || isDigit(c);
   }
 }

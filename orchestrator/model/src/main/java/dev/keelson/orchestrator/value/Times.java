@@ -33,12 +33,12 @@ public final class Times {
 
   /** Parses a time with any offset and an optional fraction. Throws {@link InvalidValue} with Go's message. */
   public static Instant parse(String text) {
-    return new TimeText(text, TimeText.SECONDS).parse();
+    return new TimeParser(text, TimeParser.SECONDS).parse();
   }
 
   /** Parses a time whose fraction must have six digits. */
   public static Instant parseMicros(String text) {
-    return new TimeText(text, TimeText.MICROS).parse();
+    return new TimeParser(text, TimeParser.MICROS).parse();
   }
 
   /** Returns the canonical form of a time; empty for Go's zero time. Throws {@link InvalidValue}. */
@@ -48,17 +48,17 @@ public final class Times {
       return "";
     }
     // The usual case: the text is already canonical.
-    return text.length() == CANONICAL_CHARS && text.endsWith("Z") ? text : seconds(inRange(time));
+    return text.length() == CANONICAL_CHARS && text.endsWith("Z") ? text : seconds(requireInRange(time));
   }
 
   /** Returns the canonical form of a MicroTime; empty for Go's zero time. */
   public static String canonicalMicros(String text) {
     var time = parseMicros(text);
-    return time.equals(ZERO) ? "" : micros(inRange(time));
+    return time.equals(ZERO) ? "" : micros(requireInRange(time));
   }
 
   /** An offset can move a time into a year that RFC 3339 cannot express. */
-  private static Instant inRange(Instant time) {
+  private static Instant requireInRange(Instant time) {
     return ofEpoch(time.getEpochSecond(), time.getNano());
   }
 
@@ -70,7 +70,7 @@ public final class Times {
       if (year >= 0 && year <= 9999) {
         return time;
       }
-    } catch (DateTimeException | ArithmeticException beyond) {
+    } catch (DateTimeException | ArithmeticException e) {
       // Reported below.
     }
     throw new InvalidValue("Time.MarshalJSON: year outside of range [0,9999]");

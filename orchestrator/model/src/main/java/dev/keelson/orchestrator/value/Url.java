@@ -33,8 +33,8 @@ public record Url(String scheme, String host, String rawPath, String rawQuery) {
     try {
       var _ = read(text, true);
       return List.of();
-    } catch (InvalidValue wrong) {
-      return List.of("parse " + GoQuote.quote(text) + ": " + wrong.text());
+    } catch (InvalidValue e) {
+      return List.of("parse " + GoQuote.quote(text) + ": " + e.text());
     }
   }
 
@@ -47,8 +47,8 @@ public record Url(String scheme, String host, String rawPath, String rawQuery) {
     return read(text.split("#", 2)[0], false);
   }
 
-  /** @param requested whether a path may begin with two slashes */
-  private static Url read(String text, boolean requested) {
+  /** @param isRequestUri whether a path may begin with two slashes */
+  private static Url read(String text, boolean isRequestUri) {
     require(text.chars().noneMatch(each -> each < ' ' || each == 0x7f), "net/url: invalid control character in URL");
     require(!text.isEmpty(), "empty url");
     require(!text.startsWith(":"), "missing protocol scheme");
@@ -62,12 +62,12 @@ public record Url(String scheme, String host, String rawPath, String rawQuery) {
       return new Url(scheme, "", "", query);
     }
     var host = "";
-    if (rest.startsWith("//") && (!scheme.isEmpty() || (!requested && !rest.startsWith("///")))) {
+    if (rest.startsWith("//") && (!scheme.isEmpty() || (!isRequestUri && !rest.startsWith("///")))) {
       int slash = rest.indexOf('/', 2);
       host = hostOf(rest.substring(2, slash < 0 ? rest.length() : slash));
       rest = slash < 0 ? "" : rest.substring(slash);
     }
-    refuse(BAD_ESCAPE, rest, "invalid URL escape %s");
+    refuseMatch(BAD_ESCAPE, rest, "invalid URL escape %s");
     return new Url(scheme, host, rest, query);
   }
 
@@ -78,9 +78,9 @@ public record Url(String scheme, String host, String rawPath, String rawQuery) {
     int colon = host.startsWith("[") ? host.lastIndexOf(']') + 1 : host.lastIndexOf(':');
     var port = colon < 0 ? "" : host.substring(colon);
     require(port.matches("(:\\d*+)?"), "invalid port " + GoQuote.quote(port) + " after host");
-    refuse(BAD_ESCAPE, authority, "invalid URL escape %s");
-    refuse(ASCII_ESCAPE, host, "invalid URL escape %s");
-    refuse(NOT_IN_HOST, host, "invalid character %s in host name");
+    refuseMatch(BAD_ESCAPE, authority, "invalid URL escape %s");
+    refuseMatch(ASCII_ESCAPE, host, "invalid URL escape %s");
+    refuseMatch(NOT_IN_HOST, host, "invalid character %s in host name");
     require(USER.matcher(authority.substring(0, at + 1)).matches(), "net/url: invalid userinfo");
     return URLDecoder.decode(host.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
@@ -91,7 +91,7 @@ public record Url(String scheme, String host, String rawPath, String rawQuery) {
     }
   }
 
-  private static void refuse(Pattern pattern, String text, String problem) {
+  private static void refuseMatch(Pattern pattern, String text, String problem) {
     var found = pattern.matcher(text);
     if (found.find()) {
       throw new InvalidValue(problem.replace("%s", GoQuote.quote(found.group())));

@@ -10,21 +10,21 @@ public final class AttributesClasses {
   private AttributesClasses() {}
 
   /** Returns the class in the spec; empty for none. */
-  public static String wanted(PersistentVolume volume) {
+  public static String inSpec(PersistentVolume volume) {
     return volume.spec().volumeAttributesClassName().orElse("");
   }
 
-  public static String wanted(PersistentVolumeClaim claim) {
+  public static String inSpec(PersistentVolumeClaim claim) {
     return claim.spec().volumeAttributesClassName().orElse("");
   }
 
   public static List<String> referenced(PersistentVolume volume) {
-    return wanted(volume).isEmpty() ? List.of() : List.of(wanted(volume));
+    return inSpec(volume).isEmpty() ? List.of() : List.of(inSpec(volume));
   }
 
   /** Returns the class in the spec, the volume's current class, and the target of a running modification. */
   public static List<String> referenced(PersistentVolumeClaim claim) {
-    return Stream.of(wanted(claim), claim.status().currentVolumeAttributesClassName().orElse(""),
+    return Stream.of(inSpec(claim), claim.status().currentVolumeAttributesClassName().orElse(""),
             claim.status().modifyVolumeStatus().targetVolumeAttributesClassName())
         .filter(name -> !name.isEmpty()).distinct().toList();
   }

@@ -56,7 +56,7 @@ public final class AzureVolumes {
   }
 
   /** The spec of a PersistentVolume, with {@code csi} instead of the Azure type. */
-  static Optional<PersistentVolumeSpec> persistent(PersistentVolume volume) {
+  static Optional<PersistentVolumeSpec> translatePersistent(PersistentVolume volume) {
     var original = volume.spec();
     if (!isAzure(original)) {
       return Optional.empty();
@@ -76,7 +76,7 @@ public final class AzureVolumes {
   }
 
   /** The spec of a PersistentVolume that is equivalent to a pod's volume. */
-  static Optional<PersistentVolumeSpec> inline(Volume volume, String namespace) {
+  static Optional<PersistentVolumeSpec> translateInline(Volume volume, String namespace) {
     if (!isAzure(volume)) {
       return Optional.empty();
     }

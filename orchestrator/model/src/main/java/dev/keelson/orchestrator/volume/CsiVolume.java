@@ -40,7 +40,7 @@ public record CsiVolume(String name, PersistentVolumeSpec volumeSpec, Origin ori
     var name = persistentVolume.name();
     var spec = persistentVolume.spec();
     return spec.hasCsi() ? Optional.of(new CsiVolume(name, spec, Origin.NATIVE))
-        : AzureVolumes.persistent(persistentVolume).map(csi -> new CsiVolume(name, csi, Origin.TRANSLATED));
+        : AzureVolumes.translatePersistent(persistentVolume).map(csi -> new CsiVolume(name, csi, Origin.TRANSLATED));
   }
 
   /**
@@ -49,11 +49,11 @@ public record CsiVolume(String name, PersistentVolumeSpec volumeSpec, Origin ori
    * @throws InvalidValue if it cannot be translated
    */
   public static Optional<CsiVolume> inline(Volume podVolume, String podNamespace) {
-    return AzureVolumes.inline(podVolume, podNamespace).map(CsiVolume::ofInlineSpec);
+    return AzureVolumes.translateInline(podVolume, podNamespace).map(CsiVolume::ofInlineSpec);
   }
 
   /** Reads a PersistentVolume; empty if it cannot be translated, which the agent reports when the mount fails. */
-  public static Optional<CsiVolume> ofValid(PersistentVolume persistentVolume) {
+  public static Optional<CsiVolume> ofIfValid(PersistentVolume persistentVolume) {
     try {
       return of(persistentVolume);
     } catch (InvalidValue _) {
@@ -62,7 +62,7 @@ public record CsiVolume(String name, PersistentVolumeSpec volumeSpec, Origin ori
   }
 
   /** Reads a pod's volume like {@link #inline}, but returns empty if it cannot be translated. */
-  public static Optional<CsiVolume> inlineValid(Volume podVolume, String podNamespace) {
+  public static Optional<CsiVolume> inlineIfValid(Volume podVolume, String podNamespace) {
     try {
       return inline(podVolume, podNamespace);
     } catch (InvalidValue _) {
@@ -71,11 +71,11 @@ public record CsiVolume(String name, PersistentVolumeSpec volumeSpec, Origin ori
   }
 
   /** The volume of a VolumeAttachment; empty if {@code volumes} has no usable PersistentVolume of its name. */
-  public static Optional<CsiVolume> attached(
+  public static Optional<CsiVolume> ofAttachment(
       VolumeAttachment attachment, Function<String, Optional<PersistentVolume>> volumes) {
     var source = attachment.spec().source();
     return source.hasInlineVolumeSpec() ? Optional.of(ofInlineSpec(source.inlineVolumeSpec()))
-        : volumes.apply(source.persistentVolumeName().orElse("")).flatMap(CsiVolume::ofValid);
+        : volumes.apply(source.persistentVolumeName().orElse("")).flatMap(CsiVolume::ofIfValid);
   }
 
   private static CsiVolume ofInlineSpec(PersistentVolumeSpec spec) {

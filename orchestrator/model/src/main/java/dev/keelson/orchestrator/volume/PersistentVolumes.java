@@ -35,14 +35,14 @@ public final class PersistentVolumes {
 
   /** The node that has the data; empty unless an agent provisioned the volume. */
   public static Optional<String> localNode(PersistentVolume volume) {
-    boolean own = volume.annotation(VolumeAnnotations.PROVISIONED_BY).equals(VolumeAnnotations.LOCAL_PROVISIONER);
-    return !own ? Optional.empty() : volume.spec().nodeAffinity().required().nodeSelectorTerms().stream().findFirst()
-        .flatMap(term -> term.matchExpressions().stream().findFirst())
+    boolean isLocal = volume.annotation(VolumeAnnotations.PROVISIONED_BY).equals(VolumeAnnotations.LOCAL_PROVISIONER);
+    return !isLocal ? Optional.empty() : volume.spec().nodeAffinity().required().nodeSelectorTerms().stream()
+        .findFirst().flatMap(term -> term.matchExpressions().stream().findFirst())
         .flatMap(expression -> expression.values().stream().findFirst()).filter(node -> !node.isEmpty());
   }
 
   /** Edits the volume so that it refers to a directory of a node, and returns it. */
-  public static PersistentVolume locate(PersistentVolume volume, String node, String path) {
+  public static PersistentVolume setLocation(PersistentVolume volume, String node, String path) {
     var term = NodeSelectorTerm.empty().setMatchExpressions(List.of(NodeSelectorRequirement.empty()
         .setKey("kubernetes.io/hostname").setOperator(NodeSelectorOperator.IN).setValues(List.of(node))));
     volume.editSpec().editLocal().setPath(path);
@@ -86,6 +86,6 @@ public final class PersistentVolumes {
   }
 
   static boolean hasAttributesOf(PersistentVolume volume, PersistentVolumeClaim claim) {
-    return AttributesClasses.wanted(volume).equals(AttributesClasses.wanted(claim));
+    return AttributesClasses.inSpec(volume).equals(AttributesClasses.inSpec(claim));
   }
 }

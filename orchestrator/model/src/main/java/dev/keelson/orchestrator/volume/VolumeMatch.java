@@ -14,7 +14,8 @@ public final class VolumeMatch {
   private VolumeMatch() {}
 
   /** The volume that was reserved for the claim, if it is large enough and has the right attributes class. */
-  public static Optional<PersistentVolume> setAside(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes) {
+  public static Optional<PersistentVolume> findReserved(PersistentVolumeClaim claim,
+      Collection<PersistentVolume> volumes) {
     return volumes.stream().filter(volume -> !volume.isDeleting())
         .filter(volume -> PersistentVolumes.isFor(volume, claim))
         .filter(volume -> PersistentVolumes.capacity(volume).compareTo(VolumeClaims.requested(claim)) >= 0)
@@ -23,7 +24,8 @@ public final class VolumeMatch {
   }
 
   /** The available volumes that fit, the smallest first, so that larger ones remain for claims that need them. */
-  public static List<PersistentVolume> free(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes) {
+  public static List<PersistentVolume> findAvailable(PersistentVolumeClaim claim,
+      Collection<PersistentVolume> volumes) {
     var selector = LabelSelector.of(claim.spec().selector());
     return volumes.stream()
         .filter(volume -> !volume.isDeleting() && PersistentVolumes.isFree(volume))

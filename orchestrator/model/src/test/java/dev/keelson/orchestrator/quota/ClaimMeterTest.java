@@ -19,6 +19,6 @@ class ClaimMeterTest {
         status: {currentVolumeAttributesClassName: old, modifyVolumeStatus: {targetVolumeAttributesClassName: next}}
         """);
     var scope = new Scope(ResourceQuotaScope.VOLUME_ATTRIBUTES_CLASS, ScopeSelectorOperator.IN, List.of(name));
-    assertEquals(counted, new ClaimMeter().isWithin(scope, ApiObject.of(claim)));
+    assertEquals(counted, new ClaimMeter().matchesScope(scope, ApiObject.of(claim)));
   }
 }

@@ -42,13 +42,13 @@ public final class Certificates {
     var certificates = new ArrayList<X509Certificate>();
     for (var block : Pem.blocks(text)) {
       if (block.type().equals(Pem.CERTIFICATE)) {
-        certificates.add(one(block, source));
+        certificates.add(decode(block, source));
       }
     }
     return List.copyOf(certificates);
   }
 
-  private static X509Certificate one(Pem.Block block, String source) throws IOException {
+  private static X509Certificate decode(Pem.Block block, String source) throws IOException {
     try {
       var factory = CertificateFactory.getInstance("X.509");
       return (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.der()));
@@ -83,7 +83,7 @@ public final class Certificates {
     }
   }
 
-  static boolean lastsUntil(X509Certificate certificate, Instant when) {
+  static boolean expiresAfter(X509Certificate certificate, Instant when) {
     return certificate.getNotAfter().toInstant().isAfter(when);
   }
 

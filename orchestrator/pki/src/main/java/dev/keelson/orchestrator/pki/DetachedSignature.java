@@ -10,22 +10,22 @@ import javax.crypto.spec.SecretKeySpec;
 /** A JWS signature in compact form without its payload: RFC 7515, appendix F. */
 public final class DetachedSignature {
   private static final String ALGORITHM = "HmacSHA256";
-  private static final String GAP = "..";
+  private static final String EMPTY_PAYLOAD = "..";
 
   private DetachedSignature() {}
 
   /** The signature of {@code content} with {@code secret}, which readers know by its id. */
   public static String of(String content, String secretId, String secret) {
     var header = encode("{\"alg\":\"HS256\",\"kid\":\"" + secretId + "\"}");
-    return header + GAP + sign(header, content, secret);
+    return header + EMPTY_PAYLOAD + sign(header, content, secret);
   }
 
   /** Whether {@code signature} was created for {@code content} with {@code secret}. */
-  public static boolean holds(String signature, String content, String secret) {
-    int end = signature.indexOf(GAP);
+  public static boolean isValid(String signature, String content, String secret) {
+    int end = signature.indexOf(EMPTY_PAYLOAD);
     return end >= 0 && MessageDigest.isEqual(
         sign(signature.substring(0, end), content, secret).getBytes(StandardCharsets.US_ASCII),
-        signature.substring(end + GAP.length()).getBytes(StandardCharsets.US_ASCII));
+        signature.substring(end + EMPTY_PAYLOAD.length()).getBytes(StandardCharsets.US_ASCII));
   }
 
   private static String sign(String header, String content, String secret) {

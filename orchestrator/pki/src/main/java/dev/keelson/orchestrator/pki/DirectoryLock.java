@@ -15,12 +15,12 @@ import java.nio.file.attribute.PosixFilePermissions;
  */
 record DirectoryLock(FileChannel channel) implements AutoCloseable {
   /** Waits for the lock, up to a limit. */
-  static DirectoryLock take(Path directory) throws IOException {
+  static DirectoryLock acquire(Path directory) throws IOException {
     createReadable(directory);
     var channel = FileChannel.open(directory.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {
-      if (!Wait.atMost(PkiLimits.LOCK_WAIT_MAX).every(PkiLimits.LOCK_RETRY).until(() -> tryLock(channel))) {
-        throw new IOException(directory + " has been locked by another server for " + PkiLimits.LOCK_WAIT_MAX);
+      if (!Wait.atMost(PkiLimits.LOCK_TIMEOUT).every(PkiLimits.LOCK_RETRY).until(() -> tryLock(channel))) {
+        throw new IOException(directory + " has been locked by another server for " + PkiLimits.LOCK_TIMEOUT);
       }
       return new DirectoryLock(channel);
     } catch (IOException refused) {

@@ -48,7 +48,7 @@ final class Extensions {
 
   private Extensions() {}
 
-  static void add(X509v3CertificateBuilder to, CertificateForm form, X509Certificate authority)
+  static void add(X509v3CertificateBuilder to, CertificateSpec form, X509Certificate authority)
       throws IOException, NoSuchAlgorithmException {
     int usage = bits(form.usages());
     if (usage != 0) {
@@ -59,7 +59,7 @@ final class Extensions {
       to.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
     }
     to.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
-    addSigner(to, authority);
+    addAuthorityKeyId(to, authority);
     var names = names(form);
     if (names.length > 0) {
       to.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
@@ -67,13 +67,14 @@ final class Extensions {
   }
 
   /** Copies the CA's subject key identifier: OpenSSL and Java require it, and tools compute it differently. */
-  static void addSigner(X509v3CertificateBuilder to, X509Certificate authority)
+  static void addAuthorityKeyId(X509v3CertificateBuilder to, X509Certificate authority)
       throws IOException, NoSuchAlgorithmException {
-    var stated = authority.getExtensionValue(Extension.subjectKeyIdentifier.getId());
-    to.addExtension(Extension.authorityKeyIdentifier, false, stated == null
+    var subjectKeyId = authority.getExtensionValue(Extension.subjectKeyIdentifier.getId());
+    to.addExtension(Extension.authorityKeyIdentifier, false, subjectKeyId == null
         ? new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(authority.getPublicKey())
         : new AuthorityKeyIdentifier(
-            SubjectKeyIdentifier.getInstance(JcaX509ExtensionUtils.parseExtensionValue(stated)).getKeyIdentifier()));
+            SubjectKeyIdentifier.getInstance(JcaX509ExtensionUtils.parseExtensionValue(subjectKeyId))
+            .getKeyIdentifier()));
   }
 
   private static int bits(Set<Usage> usages) {
@@ -88,7 +89,7 @@ final class Extensions {
         .toArray(KeyPurposeId[]::new);
   }
 
-  static GeneralName[] names(CertificateForm form) {
+  static GeneralName[] names(CertificateSpec form) {
     var names = new ArrayList<GeneralName>();
     form.names().hosts().forEach(host -> names.add(new GeneralName(GeneralName.dNSName, host)));
     form.names().addresses().forEach(

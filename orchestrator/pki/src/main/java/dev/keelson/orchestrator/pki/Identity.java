@@ -20,7 +20,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
   /** Reads two PEM files; an error names the file and the problem. */
   public static Identity read(Path certificateFile, Path keyFile) throws IOException {
     var identity = new Identity(Keys.readPrivate(keyFile), Certificates.read(certificateFile));
-    if (!Keys.belongTogether(identity.key, identity.certificate().getPublicKey())) {
+    if (!Keys.isPair(identity.key, identity.certificate().getPublicKey())) {
       throw new IOException("tls: private key does not match public key: " + keyFile + ", " + certificateFile);
     }
     return identity;

@@ -41,14 +41,15 @@ public final class Issuer {
    * Creates a self-signed CA. Nothing renews it, so it must stay valid when a wrong clock is corrected: it starts no
    * later than {@link PkiLimits#EARLIEST_TIME}, and its lifetime counts from no earlier.
    */
-  Identity authority(String commonName, Duration lifetime) {
-    var keys = Keys.elliptic();
+  Identity createCa(String commonName, Duration lifetime) {
+    var keys = Keys.generateEc();
     var name = new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.CN, commonName).build();
     var now = clock.instant();
     boolean isBehind = now.isBefore(PkiLimits.EARLIEST_TIME);
     var start = isBehind ? now : PkiLimits.EARLIEST_TIME;
     var end = (isBehind ? PkiLimits.EARLIEST_TIME : now).plus(lifetime);
-    var builder = new JcaX509v3CertificateBuilder(name, serial(), from(start), Date.from(end), name, keys.getPublic());
+    var builder = new JcaX509v3CertificateBuilder(name, serial(), backdated(start), Date.from(end), name,
+        keys.getPublic());
     addAuthorityExtensions(builder, keys.getPublic(), Optional.empty());
     return new Identity(keys.getPrivate(), List.of(signed(builder, keys.getPrivate())));
   }
@@ -71,7 +72,7 @@ public final class Issuer {
           new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment | KeyUsage.keyCertSign));
       builder.addExtension(Extension.subjectKeyIdentifier, false, ids.createSubjectKeyIdentifier(key));
       if (signer.isPresent()) {
-        Extensions.addSigner(builder, signer.get());
+        Extensions.addAuthorityKeyId(builder, signer.get());
       }
     } catch (IOException | GeneralSecurityException broken) {
       throw new IllegalStateException("failed to build the extensions of a CA certificate", broken);
@@ -79,23 +80,23 @@ public final class Issuer {
   }
 
   /** Generates a key, and issues a certificate for it. */
-  public Identity identity(Identity authority, CertificateForm form) {
-    return identity(authority, form, Keys.elliptic());
+  public Identity issue(Identity authority, CertificateSpec form) {
+    return issue(authority, form, Keys.generateEc());
   }
 
-  Identity identity(Identity authority, CertificateForm form, KeyPair keys) {
+  Identity issue(Identity authority, CertificateSpec form, KeyPair keys) {
     return new Identity(keys.getPrivate(), authority.chainOf(sign(authority, form, keys.getPublic())));
   }
 
   /** Signs a certificate for the key of another party. It does not outlive the authority. */
-  public X509Certificate sign(Identity authority, CertificateForm form, PublicKey key) {
+  public X509Certificate sign(Identity authority, CertificateSpec form, PublicKey key) {
     var now = clock.instant();
     var authorityEnd = authority.certificate().getNotAfter().toInstant();
     var end = now.plus(form.lifetime());
     var builder = new JcaX509v3CertificateBuilder(
         X500Name.getInstance(authority.certificate().getSubjectX500Principal().getEncoded()),
         serial(),
-        from(now),
+        backdated(now),
         Date.from(end.isBefore(authorityEnd) ? end : authorityEnd),
         subject(form),
         key);
@@ -107,7 +108,7 @@ public final class Issuer {
     return signed(builder, authority.key());
   }
 
-  private static X500Name subject(CertificateForm form) {
+  private static X500Name subject(CertificateSpec form) {
     var name = new X500NameBuilder(BCStyle.INSTANCE);
     form.organizations().forEach(organization -> name.addRDN(BCStyle.O, organization));
     name.addRDN(BCStyle.CN, form.commonName());
@@ -118,7 +119,7 @@ public final class Issuer {
     return new BigInteger(PkiLimits.SERIAL_BITS, random).setBit(0);
   }
 
-  private static Date from(Instant now) {
+  private static Date backdated(Instant now) {
     return Date.from(now.minus(PkiLimits.CLOCK_SKEW));
   }
 

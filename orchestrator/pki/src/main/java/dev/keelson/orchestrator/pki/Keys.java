@@ -31,14 +31,14 @@ public final class Keys {
   private static final byte[] PROBE = "keelson".getBytes(StandardCharsets.US_ASCII);
 
   /** Parses a key of one algorithm, or fails if it has another one. */
-  private interface Reading<K extends Key> {
+  private interface KeyParser<K extends Key> {
     K read(KeyFactory factory) throws GeneralSecurityException;
   }
 
   private Keys() {}
 
   /** ECDSA on P-256: quick to generate, and signing in a handshake costs a tenth of RSA. */
-  static KeyPair elliptic() {
+  static KeyPair generateEc() {
     try {
       var generator = KeyPairGenerator.getInstance("EC");
       generator.initialize(new ECGenParameterSpec("secp256r1"));
@@ -52,7 +52,7 @@ public final class Keys {
     }
   }
 
-  static KeyPair rsa(int bits) {
+  static KeyPair generateRsa(int bits) {
     try {
       var generator = KeyPairGenerator.getInstance("RSA");
       generator.initialize(bits);
@@ -69,8 +69,8 @@ public final class Keys {
   /** Encodes a key for a kubeconfig. Clients take the algorithm from the label, which PKCS #8 lacks. */
   static String clientPem(Identity identity) {
     return switch (identity.key()) {
-      case ECPrivateKey key when identity.certificate().getPublicKey() instanceof ECPublicKey half ->
-          Pem.block(Pem.EC_PRIVATE_KEY, Sec1.of(key, half));
+      case ECPrivateKey key when identity.certificate().getPublicKey() instanceof ECPublicKey ecPublic ->
+          Pem.block(Pem.EC_PRIVATE_KEY, Sec1.of(key, ecPublic));
       case RSAPrivateKey key ->
           Pem.block(Pem.RSA_PRIVATE_KEY, PrivateKeyInfo.getInstance(key.getEncoded()).getPrivateKey().getOctets());
       default -> pem(identity.key());
@@ -98,7 +98,7 @@ public final class Keys {
         return privateKey(block.der(), source);
       }
       if (block.type().equals(Pem.EC_PRIVATE_KEY) || block.type().equals(Pem.RSA_PRIVATE_KEY)) {
-        return privateKey(OldKeys.pkcs8(block, source), source);
+        return privateKey(LegacyKeyFormats.pkcs8(block, source), source);
       }
     }
     throw pem.missing("data does not contain a valid RSA or ECDSA private key");
@@ -117,7 +117,7 @@ public final class Keys {
       switch (block.type()) {
         case Pem.PUBLIC_KEY -> keys.add(publicKey(block.der(), source));
         case "RSA PUBLIC KEY", Pem.RSA_PRIVATE_KEY, Pem.EC_PRIVATE_KEY, Pem.PRIVATE_KEY ->
-            keys.add(publicKey(OldKeys.subjectPublicKeyInfo(block, source), source));
+            keys.add(publicKey(LegacyKeyFormats.subjectPublicKeyInfo(block, source), source));
         default -> { } // such files may also have EC parameters
       }
     }
@@ -138,10 +138,10 @@ public final class Keys {
     return read(source, factory -> factory.generatePublic(spec));
   }
 
-  private static <K extends Key> K read(String source, Reading<K> reading) throws IOException {
+  private static <K extends Key> K read(String source, KeyParser<K> parser) throws IOException {
     for (var algorithm : ALGORITHMS) {
       try {
-        return reading.read(KeyFactory.getInstance(algorithm));
+        return parser.read(KeyFactory.getInstance(algorithm));
       } catch (GeneralSecurityException _) {
         // Try the next algorithm.
       }
@@ -149,7 +149,7 @@ public final class Keys {
     throw new IOException(source + ": not an RSA, ECDSA or Ed25519 key");
   }
 
-  static boolean belongTogether(PrivateKey priv, PublicKey pub) {
+  static boolean isPair(PrivateKey priv, PublicKey pub) {
     try {
       var algorithm = switch (priv.getAlgorithm()) {
         case "RSA" -> "SHA256withRSA";

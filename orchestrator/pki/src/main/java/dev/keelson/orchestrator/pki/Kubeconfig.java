@@ -32,7 +32,7 @@ public record Kubeconfig(String server, List<X509Certificate> authorities, Strin
     authorities = List.copyOf(authorities);
   }
 
-  boolean isFor(String url, List<X509Certificate> roots, CertificateForm form) {
+  boolean isFor(String url, List<X509Certificate> roots, CertificateSpec form) {
     return server.equals(url) && authorities.equals(roots) && user.equals(form.commonName());
   }
 

@@ -29,10 +29,10 @@ public final class LiveKeys implements Supplier<ClusterKeys> {
     var first = keys;
     var known = new AtomicReference<>(new Derived<>(first, function.apply(first)));
     return () -> {
-      var now = keys;
+      var current = keys;
       var derived = known.get();
-      if (derived.from() != now) {
-        derived = new Derived<>(now, function.apply(now));
+      if (derived.from() != current) {
+        derived = new Derived<>(current, function.apply(current));
         known.set(derived);
       }
       return derived.value();

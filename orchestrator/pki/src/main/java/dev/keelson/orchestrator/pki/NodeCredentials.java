@@ -29,11 +29,11 @@ public final class NodeCredentials {
   private NodeCredentials() {}
 
   /** A new key, and the request for a certificate of it (PKCS #10, in PEM). */
-  public static final class Application {
+  public static final class Csr {
     private final KeyPair keys;
     private final String pem;
 
-    private Application(KeyPair keys, String pem) {
+    private Csr(KeyPair keys, String pem) {
       this.keys = keys;
       this.pem = pem;
     }
@@ -43,31 +43,31 @@ public final class NodeCredentials {
     }
 
     /** Combines the key with the issued certificate chain. */
-    public Identity granted(List<X509Certificate> chain) {
+    public Identity toIdentity(List<X509Certificate> chain) {
       return new Identity(keys.getPrivate(), chain);
     }
   }
 
   /** Creates a request for the node's client certificate. */
-  public static Application apply(String nodeName) {
-    return apply(nodeName, new ServingNames(List.of(), List.of()));
+  public static Csr createCsr(String nodeName) {
+    return createCsr(nodeName, new ServingNames(List.of(), List.of()));
   }
 
   /** Creates a request for the node's serving certificate, with these names. */
-  public static Application apply(String nodeName, ServingNames names) {
-    var keys = Keys.elliptic();
+  public static Csr createCsr(String nodeName, ServingNames names) {
+    var keys = Keys.generateEc();
     var subject = new X500NameBuilder(BCStyle.INSTANCE)
         .addRDN(BCStyle.O, GROUP).addRDN(BCStyle.CN, "system:node:" + nodeName).build();
     try {
       var builder = new JcaPKCS10CertificationRequestBuilder(subject, keys.getPublic());
-      var alternatives = Extensions.names(CertificateForm.server(nodeName, names));
+      var alternatives = Extensions.names(CertificateSpec.server(nodeName, names));
       if (alternatives.length > 0) {
         var extensions = new ExtensionsGenerator();
         extensions.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(alternatives));
         builder.addAttribute(PKCSObjectIdentifiers.pkcs_9_at_extensionRequest, extensions.generate());
       }
       var request = builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()));
-      return new Application(keys, Pem.block("CERTIFICATE REQUEST", request.getEncoded()));
+      return new Csr(keys, Pem.block("CERTIFICATE REQUEST", request.getEncoded()));
     } catch (OperatorCreationException broken) {
       throw new IllegalStateException("failed to sign the certificate request: " + broken.getMessage(), broken);
     } catch (IOException broken) {
@@ -76,17 +76,18 @@ public final class NodeCredentials {
   }
 
   /** Creates a self-signed serving certificate, like that of a kubelet without a configured certificate. */
-  public static Identity serving(Issuer issuer, String nodeName, ServingNames names, Duration lifetime) {
-    var authority = issuer.authority(nodeName + "-ca", lifetime);
-    var own = issuer.identity(authority, CertificateForm.server(nodeName, names));
+  public static Identity selfSigned(Issuer issuer, String nodeName, ServingNames names, Duration lifetime) {
+    var authority = issuer.createCa(nodeName + "-ca", lifetime);
+    var own = issuer.issue(authority, CertificateSpec.server(nodeName, names));
     return new Identity(own.key(), List.of(own.certificate(), authority.certificate()));
   }
 
   /** Whether a client that trusts these CAs accepts the certificate for all of these names. */
-  public static boolean serves(Identity identity, ServingNames names, List<X509Certificate> authorities, Instant now) {
+  public static boolean isValidFor(Identity identity, ServingNames names, List<X509Certificate> authorities,
+      Instant now) {
     var certificate = identity.certificate();
     try {
-      return Certificates.lastsUntil(certificate, now) && Certificates.names(certificate).covers(names)
+      return Certificates.expiresAfter(certificate, now) && Certificates.names(certificate).covers(names)
           && authorities.stream().anyMatch(authority -> Certificates.isSignedBy(certificate, authority));
     } catch (IOException unreadable) {
       return false;

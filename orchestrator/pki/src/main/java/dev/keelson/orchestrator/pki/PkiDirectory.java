@@ -51,31 +51,31 @@ public final class PkiDirectory {
    */
   public ClusterKeys ensure(KeyFlags flags, ServingNames names) throws IOException {
     try (var _ = SharedKeyFiles.lock(directory)) {
-      var tokens = tokens(flags);
+      var tokens = ensureTokenKeys(flags);
       if (flags.clientCaFile().isPresent() && flags.tlsCertFile().isPresent()) {
         var serving = operatorIdentity(flags).orElseThrow();
         var authorities = Certificates.read(flags.clientCaFile().get());
         return new ClusterKeys(serving, roots(serving, authorities), authorities, Optional.empty(),
-            frontProxy(flags.frontProxy()), tokens);
+            ensureFrontProxy(flags.frontProxy()), tokens);
       }
-      var authority = authority(AUTHORITY, AUTHORITY_NAME);
+      var authority = ensureCa(AUTHORITY, AUTHORITY_NAME);
       var own = trusted(AUTHORITY);
-      var brought = operatorIdentity(flags);
-      var serving = brought.isPresent() ? brought.get() : serving(authority, names);
+      var provided = operatorIdentity(flags);
+      var serving = provided.isPresent() ? provided.get() : ensureServing(authority, names);
       var clientAuthorities = flags.clientCaFile().isPresent() ? Certificates.read(flags.clientCaFile().get()) : own;
-      return new ClusterKeys(serving, brought.isPresent() ? roots(serving, own) : own, clientAuthorities,
-          Optional.of(authority), frontProxy(flags.frontProxy()), tokens);
+      return new ClusterKeys(serving, provided.isPresent() ? roots(serving, own) : own, clientAuthorities,
+          Optional.of(authority), ensureFrontProxy(flags.frontProxy()), tokens);
     }
   }
 
   /** Creates the keys that the servers of a cluster share, and nothing that depends on one server's names. */
   public void ensureShared(KeyFlags flags) throws IOException {
     try (var _ = SharedKeyFiles.lock(directory)) {
-      var _ = tokens(flags);
+      var _ = ensureTokenKeys(flags);
       if (flags.clientCaFile().isEmpty() || flags.tlsCertFile().isEmpty()) {
-        var _ = authority(AUTHORITY, AUTHORITY_NAME);
+        var _ = ensureCa(AUTHORITY, AUTHORITY_NAME);
       }
-      var _ = frontProxy(flags.frontProxy());
+      var _ = ensureFrontProxy(flags.frontProxy());
     }
   }
 
@@ -107,72 +107,73 @@ public final class PkiDirectory {
   public void ensurePeer(ServingNames names) throws IOException {
     try (var _ = SharedKeyFiles.lock(directory)) {
       boolean signs = Files.exists(directory.resolve(AUTHORITY + ".key"));
-      var there = readIssued(PEER, AUTHORITY);
+      var existing = readIssued(PEER, AUTHORITY);
       if (!signs && Files.exists(directory.resolve(AUTHORITY + ".crt"))) {
-        if (there.isEmpty()) {
+        if (existing.isEmpty()) {
           throw new IOException(directory + " has ca.crt without ca.key: copy that key too, or give this member"
               + " peer.crt and peer.key");
         }
         return;
       }
-      var authority = authority(AUTHORITY, STORE_AUTHORITY_NAME);
-      if (there.isEmpty()) {
-        write(PEER, issuer.identity(authority, CertificateForm.peer(PEER_NAME, names)));
+      var authority = ensureCa(AUTHORITY, STORE_AUTHORITY_NAME);
+      if (existing.isEmpty()) {
+        write(PEER, issuer.issue(authority, CertificateSpec.peer(PEER_NAME, names)));
         return;
       }
       // Names that other members put into the certificate stay in it: they read it again when it changes.
-      var known = Certificates.names(there.get().certificate());
-      if (!known.covers(names) || !isUsable(there.get(), authority.certificate())) {
-        write(PEER, issuer.identity(authority, CertificateForm.peer(PEER_NAME, known.and(names))));
+      var known = Certificates.names(existing.get().certificate());
+      if (!known.covers(names) || !isUsable(existing.get(), authority.certificate())) {
+        write(PEER, issuer.issue(authority, CertificateSpec.peer(PEER_NAME, known.union(names))));
       }
     }
   }
 
-  private FrontProxy frontProxy(FrontProxyFiles files) throws IOException {
+  private FrontProxy ensureFrontProxy(FrontProxyFiles files) throws IOException {
     var callers = files.callerAuthorities().isPresent()
         ? Certificates.read(files.callerAuthorities().get()) : List.<X509Certificate>of();
     if (files.certificate().isPresent() && files.key().isPresent()) {
       return new FrontProxy(Identity.read(files.certificate().get(), files.key().get()), callers, callers);
     }
-    var own = frontProxy();
+    var own = ensureFrontProxy();
     return new FrontProxy(own.identity(),
         Stream.concat(callers.stream(), own.authorities().stream()).distinct().toList(), callers);
   }
 
-  private FrontProxy frontProxy() throws IOException {
+  private FrontProxy ensureFrontProxy() throws IOException {
     var own = readIssued(FrontProxy.NAME, FRONT_PROXY_AUTHORITY);
     if (own.isPresent() && isKeyElsewhere(FRONT_PROXY_AUTHORITY)) {
       return new FrontProxy(own.get(), Certificates.read(directory.resolve(FRONT_PROXY_AUTHORITY + ".crt")), List.of());
     }
-    var authority = authority(FRONT_PROXY_AUTHORITY, FRONT_PROXY_AUTHORITY);
-    var there = own.filter(identity -> isUsable(identity, authority.certificate()));
-    var identity = there.isPresent() ? there.get() : write(FrontProxy.NAME,
-        issuer.identity(authority, CertificateForm.client(FrontProxy.NAME, List.of(), PkiLimits.LIFETIME)));
+    var authority = ensureCa(FRONT_PROXY_AUTHORITY, FRONT_PROXY_AUTHORITY);
+    var existing = own.filter(identity -> isUsable(identity, authority.certificate()));
+    var identity = existing.isPresent() ? existing.get() : write(FrontProxy.NAME,
+        issuer.issue(authority, CertificateSpec.client(FrontProxy.NAME, List.of(), PkiLimits.LIFETIME)));
     return new FrontProxy(identity, trusted(FRONT_PROXY_AUTHORITY), List.of());
   }
 
   /** Creates a kubeconfig file for a user if it is missing, does not match or is about to expire. */
-  public void ensureKubeconfig(Path file, String server, ClusterKeys keys, CertificateForm user) throws IOException {
-    ensureKubeconfig(file, server, keys, user, Keys::elliptic);
+  public void ensureKubeconfig(Path file, String server, ClusterKeys keys, CertificateSpec user) throws IOException {
+    ensureKubeconfig(file, server, keys, user, Keys::generateEc);
   }
 
   /** Creates a person's kubeconfig, with an RSA key as in kubeadm: some clients, such as Spark 3, read no other. */
-  public void ensurePersonalKubeconfig(Path file, String server, ClusterKeys keys, CertificateForm user)
+  public void ensurePersonalKubeconfig(Path file, String server, ClusterKeys keys, CertificateSpec user)
       throws IOException {
-    ensureKubeconfig(file, server, keys, user, () -> Keys.rsa(PkiLimits.PERSONAL_KEY_BITS));
+    ensureKubeconfig(file, server, keys, user, () -> Keys.generateRsa(PkiLimits.PERSONAL_KEY_BITS));
   }
 
-  private void ensureKubeconfig(Path file, String server, ClusterKeys keys, CertificateForm user,
+  private void ensureKubeconfig(Path file, String server, ClusterKeys keys, CertificateSpec user,
       Supplier<KeyPair> newKeys) throws IOException {
     var signer = keys.signer().orElseThrow(
         () -> new IOException("cannot create " + file + ": the key of the cluster's CA is not in " + directory));
     Predicate<Kubeconfig> isCurrent =
-        there -> there.isFor(server, keys.rootAuthorities(), user) && isUsable(there.identity(), signer.certificate());
+        existing -> existing.isFor(server, keys.rootAuthorities(), user)
+        && isUsable(existing.identity(), signer.certificate());
     if (readKubeconfig(file).filter(isCurrent).isPresent()) {
       return;
     }
     // Before the lock, because an RSA key takes up to a second, and the servers of a local cluster each need one.
-    var identity = issuer.identity(signer, user, newKeys.get());
+    var identity = issuer.issue(signer, user, newKeys.get());
     try (var _ = SharedKeyFiles.lock(directory)) {
       if (readKubeconfig(file).filter(isCurrent).isEmpty()) {
         AtomicFile.writeSecret(file,
@@ -211,24 +212,25 @@ public final class PkiDirectory {
     return signers.isEmpty() ? List.of(serving.chain().getLast()) : signers;
   }
 
-  private Identity authority(String file, String name) throws IOException {
+  private Identity ensureCa(String file, String name) throws IOException {
     if (isKeyElsewhere(file)) {
       throw new IOException(directory + " has " + file + ".crt without " + file + ".key: copy that key too. A new CA"
           + " would invalidate all certificates that the old one signed");
     }
-    var there = read(file);
-    if (there.isPresent() && isEarly(there.get())) {
+    var existing = read(file);
+    if (existing.isPresent() && isNotYetValid(existing.get())) {
       throw new IOException(directory.resolve(file + ".crt") + " is not valid until "
-          + there.get().certificate().getNotBefore().toInstant() + ", but the clock of this machine says "
+          + existing.get().certificate().getNotBefore().toInstant() + ", but the clock of this machine says "
           + clock.instant().truncatedTo(ChronoUnit.SECONDS) + "; set the clock, for example with \"timedatectl set-ntp"
           + " true\", or create the cluster again if the clock was wrong then");
     }
-    if (there.isEmpty()) {
-      return write(file, issuer.authority(name, PkiLimits.AUTHORITY_LIFETIME));
+    if (existing.isEmpty()) {
+      return write(file, issuer.createCa(name, PkiLimits.AUTHORITY_LIFETIME));
     }
-    var own = there.get().certificate();
-    return new Identity(there.get().key(),
-        Stream.concat(Stream.of(own), Identity.crossCertificates(own, ifExists(file + "-cross")).stream()).toList());
+    var own = existing.get().certificate();
+    return new Identity(existing.get().key(),
+        Stream.concat(Stream.of(own), Identity.crossCertificates(own, readIfExists(file + "-cross")).stream())
+        .toList());
   }
 
   /** The common name of a generated CA, by its path in {@link SharedKeyFiles}. */
@@ -239,12 +241,12 @@ public final class PkiDirectory {
 
   /** The CA that signs, and the other one of a rotation; not the CA's own issuers, which the file may have too. */
   private List<X509Certificate> trusted(String file) throws IOException {
-    var all = ifExists(file);
-    var others = Stream.concat(ifExists(file + "-next").stream(), ifExists(file + "-previous").stream());
+    var all = readIfExists(file);
+    var others = Stream.concat(readIfExists(file + "-next").stream(), readIfExists(file + "-previous").stream());
     return Stream.concat(Stream.of(all.getFirst()), others.filter(all::contains)).distinct().toList();
   }
 
-  private List<X509Certificate> ifExists(String name) throws IOException {
+  private List<X509Certificate> readIfExists(String name) throws IOException {
     var file = directory.resolve(name + ".crt");
     return Files.exists(file) ? Certificates.read(file) : List.of();
   }
@@ -255,23 +257,23 @@ public final class PkiDirectory {
   }
 
   /** Reads or issues the serving certificate, keeping the names that other servers have added. */
-  private Identity serving(Identity authority, ServingNames names) throws IOException {
-    var there = readIssued(SERVING, AUTHORITY);
-    if (there.isEmpty()) {
-      return write(SERVING, issuer.identity(authority, CertificateForm.server(SERVING_NAME, names)));
+  private Identity ensureServing(Identity authority, ServingNames names) throws IOException {
+    var existing = readIssued(SERVING, AUTHORITY);
+    if (existing.isEmpty()) {
+      return write(SERVING, issuer.issue(authority, CertificateSpec.server(SERVING_NAME, names)));
     }
-    var known = Certificates.names(there.get().certificate());
-    return known.covers(names) && isUsable(there.get(), authority.certificate()) ? there.get()
-        : write(SERVING, issuer.identity(authority, CertificateForm.server(SERVING_NAME, known.and(names))));
+    var known = Certificates.names(existing.get().certificate());
+    return known.covers(names) && isUsable(existing.get(), authority.certificate()) ? existing.get()
+        : write(SERVING, issuer.issue(authority, CertificateSpec.server(SERVING_NAME, known.union(names))));
   }
 
   private boolean isUsable(Identity identity, X509Certificate authority) {
-    return Certificates.isSignedBy(identity.certificate(), authority) && !isEarly(identity)
-        && Certificates.lastsUntil(identity.certificate(), clock.instant().plus(PkiLimits.RENEWAL_BEFORE));
+    return Certificates.isSignedBy(identity.certificate(), authority) && !isNotYetValid(identity)
+        && Certificates.expiresAfter(identity.certificate(), clock.instant().plus(PkiLimits.RENEWAL_BEFORE));
   }
 
   /** Whether the certificate is not valid yet: the clock is behind, or was ahead when it was issued. */
-  private boolean isEarly(Identity identity) {
+  private boolean isNotYetValid(Identity identity) {
     return clock.instant().isBefore(identity.certificate().getNotBefore().toInstant());
   }
 
@@ -305,8 +307,8 @@ public final class PkiDirectory {
     return identity;
   }
 
-  private TokenKeys tokens(KeyFlags flags) throws IOException {
-    var named = TokenKeys.named(flags);
+  private TokenKeys ensureTokenKeys(KeyFlags flags) throws IOException {
+    var named = TokenKeys.fromFlags(flags);
     if (named.isPresent()) {
       return named.get();
     }
@@ -314,7 +316,7 @@ public final class PkiDirectory {
     var publicFile = directory.resolve("sa.pub");
     if (!Files.exists(keyFile)) {
       Files.deleteIfExists(publicFile);
-      AtomicFile.writeSecret(keyFile, Keys.pem(Keys.rsa(PkiLimits.TOKEN_KEY_BITS).getPrivate()));
+      AtomicFile.writeSecret(keyFile, Keys.pem(Keys.generateRsa(PkiLimits.TOKEN_KEY_BITS).getPrivate()));
     }
     if (!Files.exists(publicFile)) {
       AtomicFile.writePublic(publicFile, Keys.pem(Keys.readPublic(keyFile).getFirst()));

@@ -30,7 +30,7 @@ public final class PkiLimits {
   static final int PERSONAL_KEY_BITS = 2_048;
 
   /** Three servers that start at once generate about ten keys, each in under a second. */
-  static final Duration LOCK_WAIT_MAX = Duration.ofSeconds(30);
+  static final Duration LOCK_TIMEOUT = Duration.ofSeconds(30);
 
   static final Duration LOCK_RETRY = Duration.ofMillis(20);
 

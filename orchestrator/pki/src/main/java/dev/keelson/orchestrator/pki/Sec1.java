@@ -29,12 +29,12 @@ final class Sec1 {
 
   private Sec1() {}
 
-  static byte[] of(ECPrivateKey key, ECPublicKey half) {
+  static byte[] of(ECPrivateKey key, ECPublicKey publicKey) {
     var number = key.getS().toByteArray(); // with a sign, and without leading zeros
     var padded = new byte[NUMBER_BYTES];
     int length = Math.min(number.length, NUMBER_BYTES);
     System.arraycopy(number, number.length - length, padded, NUMBER_BYTES - length, length);
-    var info = half.getEncoded(); // ends with the point
+    var info = publicKey.getEncoded(); // ends with the point
     return ByteBuffer.allocate(BYTES).put(HEAD).put(padded).put(CURVE)
         .put(info, info.length - POINT_BYTES, POINT_BYTES).array();
   }

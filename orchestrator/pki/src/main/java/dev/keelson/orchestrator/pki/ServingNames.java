@@ -43,11 +43,11 @@ public record ServingNames(Collection<String> hosts, Collection<InetAddress> add
   }
 
   /** Returns the names of a store member that its peers reach at these host names or addresses. */
-  public static ServingNames ofMember(Collection<String> called) throws UnknownHostException {
+  public static ServingNames ofMember(Collection<String> peerHosts) throws UnknownHostException {
     Set<String> hosts = new TreeSet<>(Set.of("localhost"));
     SequencedSet<InetAddress> addresses = new LinkedHashSet<>();
     addresses.add(InetAddress.ofLiteral("127.0.0.1"));
-    for (var host : called) {
+    for (var host : peerHosts) {
       if (LITERAL.matcher(host).matches()) {
         addresses.add(InetAddress.getByName(host));
       } else {
@@ -62,7 +62,7 @@ public record ServingNames(Collection<String> hosts, Collection<InetAddress> add
     return hosts.containsAll(other.hosts) && addresses.containsAll(other.addresses);
   }
 
-  public ServingNames and(ServingNames other) {
+  public ServingNames union(ServingNames other) {
     Set<String> allHosts = new TreeSet<>(hosts);
     allHosts.addAll(other.hosts);
     SequencedSet<InetAddress> allAddresses = new LinkedHashSet<>(addresses);

@@ -60,7 +60,7 @@ public final class SharedKeyFiles {
   /** Returns the files for a joining server, with the flags' service account keys, and without CAs that lack a key. */
   public static Map<String, String> export(Path directory, KeyFlags flags) throws IOException {
     var files = read(directory);
-    var named = TokenKeys.named(flags);
+    var named = TokenKeys.fromFlags(flags);
     if (named.isPresent()) {
       files.put("sa.key", Keys.pem(named.get().signing()));
       files.put("sa.pub", named.get().verifying().stream().map(Keys::pem).collect(Collectors.joining()));
@@ -95,16 +95,16 @@ public final class SharedKeyFiles {
   public static void change(Path directory, Map<String, String> changes) throws IOException {
     try (var _ = lock(directory)) {
       AtomicFile.writeSecret(directory.resolve(JOURNAL), new ObjectMapper().writeValueAsString(changes));
-      complete(directory);
+      applyJournal(directory);
     }
   }
 
   /** Locks a certificate directory, and completes a change that was interrupted. */
   static DirectoryLock lock(Path directory) throws IOException {
-    var lock = DirectoryLock.take(directory);
+    var lock = DirectoryLock.acquire(directory);
     try {
       if (Files.exists(directory.resolve(JOURNAL))) {
-        complete(directory);
+        applyJournal(directory);
       }
       return lock;
     } catch (IOException | RuntimeException failed) {
@@ -113,7 +113,7 @@ public final class SharedKeyFiles {
     }
   }
 
-  private static void complete(Path directory) throws IOException {
+  private static void applyJournal(Path directory) throws IOException {
     var journal = directory.resolve(JOURNAL);
     Map<String, String> changes;
     try {
@@ -121,7 +121,7 @@ public final class SharedKeyFiles {
     } catch (JsonProcessingException _) { // its message would quote keys
       throw new IOException(journal + " is damaged: delete it, and copy the cluster's keys from another server");
     }
-    try (var _ = DirectoryLock.take(directory.resolve("etcd"))) {
+    try (var _ = DirectoryLock.acquire(directory.resolve("etcd"))) {
       for (var name : NAMES) {
         var text = changes.get(name);
         if (text != null) {

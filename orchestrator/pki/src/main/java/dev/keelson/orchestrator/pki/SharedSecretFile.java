@@ -10,7 +10,7 @@ public final class SharedSecretFile {
 
   /** Writes the file while holding the directory's lock. */
   public static void write(Path file, String text) throws IOException {
-    try (var _ = DirectoryLock.take(file.toAbsolutePath().resolveSibling(""))) {
+    try (var _ = DirectoryLock.acquire(file.toAbsolutePath().resolveSibling(""))) {
       AtomicFile.writeSecret(file, text);
     }
   }

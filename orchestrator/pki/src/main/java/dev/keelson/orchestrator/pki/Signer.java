@@ -14,7 +14,7 @@ public enum Signer {
   KUBE_APISERVER_CLIENT_KUBELET("kubernetes.io/kube-apiserver-client-kubelet"),
   KUBELET_SERVING("kubernetes.io/kubelet-serving");
 
-  private static final Set<Usage> KEYS = EnumSet.of(Usage.DIGITAL_SIGNATURE, Usage.KEY_ENCIPHERMENT);
+  private static final Set<Usage> KEY_USAGES = EnumSet.of(Usage.DIGITAL_SIGNATURE, Usage.KEY_ENCIPHERMENT);
 
   private final String text;
 
@@ -28,7 +28,7 @@ public enum Signer {
   }
 
   /** Why this signer cannot sign a request, with the message of Kubernetes' helpers; empty if it can. */
-  public Optional<String> objection(SigningRequest request, Set<Usage> usages) {
+  public Optional<String> rejectionReason(SigningRequest request, Set<Usage> usages) {
     return switch (this) {
       case KUBE_APISERVER_CLIENT -> usages(usages, Usage.CLIENT_AUTH);
       case KUBE_APISERVER_CLIENT_KUBELET -> first(List.of(
@@ -51,14 +51,14 @@ public enum Signer {
   }
 
   /**
-   * Signs a request that is approved and has no {@link #objection}.
+   * Signs a request that is approved and has no {@link #rejectionReason}.
    *
    * @param lifetime at most the signer's maximum; the certificate never outlives the CA
    */
   public static X509Certificate sign(
       Issuer issuer, Identity authority, SigningRequest request, Set<Usage> usages, Duration lifetime) {
     return issuer.sign(authority,
-        new CertificateForm(
+        new CertificateSpec(
             request.commonName(), request.organizations(), request.names(), request.others(), usages, lifetime),
         request.key());
   }
@@ -71,15 +71,15 @@ public enum Signer {
   /** Requires the purpose, and allows only digital signature and key encipherment in addition. */
   private static Optional<String> usages(Set<Usage> usages, Usage purpose) {
     boolean fit = usages.contains(purpose)
-        && usages.stream().allMatch(usage -> usage == purpose || KEYS.contains(usage));
+        && usages.stream().allMatch(usage -> usage == purpose || KEY_USAGES.contains(usage));
     return unless(fit, "usages did not match [digital signature, key encipherment, " + purpose.text() + "]");
   }
 
-  private static Optional<String> unless(boolean fine, String objection) {
-    return fine ? Optional.empty() : Optional.of(objection);
+  private static Optional<String> unless(boolean valid, String message) {
+    return valid ? Optional.empty() : Optional.of(message);
   }
 
-  private static Optional<String> first(List<Optional<String>> objections) {
-    return objections.stream().flatMap(Optional::stream).findFirst();
+  private static Optional<String> first(List<Optional<String>> reasons) {
+    return reasons.stream().flatMap(Optional::stream).findFirst();
   }
 }

@@ -28,7 +28,8 @@ import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequest;
  * @param names host names and addresses; other names are in {@code others}
  */
 public record SigningRequest(
-    String commonName, List<String> organizations, ServingNames names, CertificateForm.Others others, PublicKey key) {
+    String commonName, List<String> organizations, ServingNames names, CertificateSpec.OtherNames others,
+    PublicKey key) {
   private static final String PEM_TYPE = "CERTIFICATE REQUEST";
 
   private static final class Names {
@@ -80,7 +81,7 @@ public record SigningRequest(
         last(texts(request.getSubject(), BCStyle.CN)),
         texts(request.getSubject(), BCStyle.O),
         new ServingNames(names.hosts, names.addresses),
-        new CertificateForm.Others(names.mails, names.uris),
+        new CertificateSpec.OtherNames(names.mails, names.uris),
         key);
   }
 

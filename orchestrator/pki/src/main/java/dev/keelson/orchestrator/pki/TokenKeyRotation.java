@@ -20,7 +20,7 @@ public record TokenKeyRotation(Supplier<KeyPair> generator) implements KeyRotati
   private static final String PREVIOUS = "sa-previous.pub";
 
   public TokenKeyRotation() {
-    this(() -> Keys.rsa(PkiLimits.TOKEN_KEY_BITS));
+    this(() -> Keys.generateRsa(PkiLimits.TOKEN_KEY_BITS));
   }
 
   @Override

@@ -25,7 +25,7 @@ public record TokenKeys(PrivateKey signing, List<PublicKey> verifying) {
   }
 
   /** Reads the keys that the flags name; empty if they name none. */
-  static Optional<TokenKeys> named(KeyFlags flags) throws IOException {
+  static Optional<TokenKeys> fromFlags(KeyFlags flags) throws IOException {
     var signingFile = flags.tokenSigningKeyFile();
     if (signingFile.isEmpty()) {
       return Optional.empty();
@@ -36,9 +36,9 @@ public record TokenKeys(PrivateKey signing, List<PublicKey> verifying) {
     }
     try {
       return Optional.of(of(Keys.readPrivate(signingFile.get()), verifying));
-    } catch (IllegalArgumentException strangers) {
+    } catch (IllegalArgumentException mismatch) {
       throw new IOException("--service-account-signing-key-file=" + signingFile.get() + " and"
-          + " --service-account-key-file=" + flags.tokenKeyFiles() + ": " + strangers.getMessage(), strangers);
+          + " --service-account-key-file=" + flags.tokenKeyFiles() + ": " + mismatch.getMessage(), mismatch);
     }
   }
 
@@ -49,7 +49,7 @@ public record TokenKeys(PrivateKey signing, List<PublicKey> verifying) {
    *     verified
    */
   static TokenKeys of(PrivateKey signing, List<PublicKey> verifying) {
-    var own = verifying.stream().filter(key -> Keys.belongTogether(signing, key)).findFirst()
+    var own = verifying.stream().filter(key -> Keys.isPair(signing, key)).findFirst()
         .orElseThrow(() -> new IllegalArgumentException(
             "no key in --service-account-key-file matches --service-account-signing-key-file"));
     var all = new ArrayList<PublicKey>();

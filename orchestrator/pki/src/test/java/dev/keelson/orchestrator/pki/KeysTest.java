@@ -28,13 +28,13 @@ class KeysTest {
     Openssl.run(directory, how.split(" "));
     var file = directory.resolve("key");
     var priv = Keys.readPrivate(file);
-    assertTrue(Keys.belongTogether(priv, Keys.readPublic(file).getFirst()));
-    assertFalse(Keys.belongTogether(priv, Keys.elliptic().getPublic()));
+    assertTrue(Keys.isPair(priv, Keys.readPublic(file).getFirst()));
+    assertFalse(Keys.isPair(priv, Keys.generateEc().getPublic()));
   }
 
   @Test
   void what_is_written_is_read_again() throws Exception {
-    var keys = Keys.elliptic();
+    var keys = Keys.generateEc();
     var file = Files.writeString(directory.resolve("key"), Keys.pem(keys.getPrivate()));
     assertEquals(keys.getPrivate(), Keys.readPrivate(file));
     assertEquals(keys.getPublic(), Keys.readPublic(file).getFirst());

@@ -32,8 +32,8 @@ class PkiDirectoryTest {
   private static final Instant START = Instant.parse("2026-11-21T12:00:00Z");
   private static final ServingNames NAMES =
       ServingNames.ofApiServer("north", List.of(InetAddress.ofLiteral("10.96.0.1"), InetAddress.ofLiteral("10.0.0.7")));
-  private static final CertificateForm ADMIN =
-      CertificateForm.client("kubernetes-admin", List.of("system:masters"), PkiLimits.LIFETIME);
+  private static final CertificateSpec ADMIN =
+      CertificateSpec.client("kubernetes-admin", List.of("system:masters"), PkiLimits.LIFETIME);
 
   @TempDir private Path directory;
 
@@ -62,10 +62,10 @@ class PkiDirectoryTest {
     for (var hosts : List.of(List.of("a.example"), List.of("a.example", "b.example"), List.of("b.example"))) {
       var extra = new ServingNames(hosts, List.of());
       at(START).setExtraNames(extra);
-      var serving = at(START).ensure(KeyFlags.NONE, NAMES.and(extra)).serving();
-      assertEquals(NAMES.and(extra).hosts(), Certificates.names(serving.certificate()).hosts());
+      var serving = at(START).ensure(KeyFlags.NONE, NAMES.union(extra)).serving();
+      assertEquals(NAMES.union(extra).hosts(), Certificates.names(serving.certificate()).hosts());
       at(START).setExtraNames(extra);
-      assertEquals(serving, at(START).ensure(KeyFlags.NONE, NAMES.and(extra)).serving());
+      assertEquals(serving, at(START).ensure(KeyFlags.NONE, NAMES.union(extra)).serving());
     }
   }
 
@@ -126,7 +126,7 @@ class PkiDirectoryTest {
     assertTrue(openssl("verify", "-x509_strict", "-purpose", "sslserver", "-verify_hostname", "kubernetes.default.svc",
         "-CAfile", "ca.crt", "apiserver.crt").endsWith("OK\n"));
     assertTrue(openssl("verify", "-verify_ip", "10.96.0.1", "-CAfile", "ca.crt", "apiserver.crt").endsWith("OK\n"));
-    var admin = new Issuer(InstantSource.system(), new SecureRandom()).identity(keys.signer().orElseThrow(), ADMIN);
+    var admin = new Issuer(InstantSource.system(), new SecureRandom()).issue(keys.signer().orElseThrow(), ADMIN);
     Files.writeString(directory.resolve("admin.crt"), Certificates.pem(admin.chain()));
     assertTrue(openssl("verify", "-x509_strict", "-purpose", "sslclient", "-CAfile", "ca.crt", "admin.crt")
         .endsWith("OK\n"));
@@ -184,10 +184,10 @@ class PkiDirectoryTest {
   @Test
   void nothing_outlives_its_authority() throws Exception {
     var keys = at(START).ensure(KeyFlags.NONE, NAMES);
-    var eternal = CertificateForm.client("u", List.of(), Duration.ofDays(100_000));
+    var eternal = CertificateSpec.client("u", List.of(), Duration.ofDays(100_000));
     var issuer = new Issuer(InstantSource.fixed(START), new SecureRandom());
     assertEquals(keys.signer().orElseThrow().certificate().getNotAfter(),
-        issuer.identity(keys.signer().orElseThrow(), eternal).certificate().getNotAfter());
+        issuer.issue(keys.signer().orElseThrow(), eternal).certificate().getNotAfter());
   }
 
   @Test
@@ -222,7 +222,7 @@ class PkiDirectoryTest {
     at(START).ensureKubeconfig(file, "https://127.0.0.1:7443", keys, ADMIN);
     assertEquals("https://127.0.0.1:7443", Kubeconfig.read(file).orElseThrow().server());
     at(START.plus(Duration.ofDays(300))).ensureKubeconfig(file, "https://127.0.0.1:7443", keys, ADMIN);
-    assertTrue(Certificates.lastsUntil(
+    assertTrue(Certificates.expiresAfter(
         Kubeconfig.read(file).orElseThrow().identity().certificate(), START.plus(Duration.ofDays(600))));
   }
 
@@ -250,7 +250,7 @@ class PkiDirectoryTest {
     Files.writeString(directory.resolve("admin.key"), key);
     assertEquals(key, openssl("rsa", "-in", "admin.key", "-traditional").replaceFirst("(?s).*?(?=-----BEGIN)", ""));
     var identity = Kubeconfig.read(file).orElseThrow().identity();
-    assertTrue(Keys.belongTogether(identity.key(), identity.certificate().getPublicKey()));
+    assertTrue(Keys.isPair(identity.key(), identity.certificate().getPublicKey()));
   }
 
   @Test
@@ -265,7 +265,7 @@ class PkiDirectoryTest {
     assertEquals("CN=their", keys.serving().certificate().getSubjectX500Principal().getName());
     assertEquals(keys.serving().chain(), keys.clientAuthorities());
     assertEquals(1, keys.tokens().verifying().size(), "both files have the same key");
-    assertTrue(Keys.belongTogether(keys.tokens().signing(), keys.tokens().verifying().getFirst()));
+    assertTrue(Keys.isPair(keys.tokens().signing(), keys.tokens().verifying().getFirst()));
     assertTrue(keys.signer().isEmpty());
     assertTrue(Files.notExists(directory.resolve("ca.key")));
   }

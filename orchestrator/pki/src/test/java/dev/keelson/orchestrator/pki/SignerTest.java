@@ -36,8 +36,8 @@ class SignerTest {
     assertEquals("mia", request.commonName());
     assertEquals(List.of("dev", "ops"), request.organizations());
     assertEquals(new ServingNames(List.of("a.example"), List.of(InetAddress.ofLiteral("10.0.0.7"))), request.names());
-    assertEquals(new CertificateForm.Others(List.of("m@example.com"), List.of("spiffe://x/y")), request.others());
-    var authority = ISSUER.authority("kubernetes", Duration.ofDays(30));
+    assertEquals(new CertificateSpec.OtherNames(List.of("m@example.com"), List.of("spiffe://x/y")), request.others());
+    var authority = ISSUER.createCa("kubernetes", Duration.ofDays(30));
     var signed = Signer.sign(ISSUER, authority, request, CLIENT, Duration.ofDays(1));
     Files.writeString(directory.resolve("ca.crt"), Certificates.pem(authority.chain()));
     Files.writeString(directory.resolve("c.crt"), Certificates.pem(List.of(signed)));
@@ -71,7 +71,7 @@ class SignerTest {
     var wanted = Arrays.stream(usages.split(",", -1))
         .map(usage -> Usage.of(usage).orElseThrow()).collect(Collectors.toSet());
     assertEquals(Optional.ofNullable(objection),
-        signer.objection(request(subject, others == null ? "" : others), wanted));
+        signer.rejectionReason(request(subject, others == null ? "" : others), wanted));
   }
 
   @Test

@@ -13,7 +13,7 @@ public final class FencingLease {
   private FencingLease() {}
 
   /** Declares that the node stops its fenced pods when this renewal expires. Its {@code renewTime} must be set. */
-  public static void promise(Lease renewal) {
+  public static void markEnforced(Lease renewal) {
     var annotations = renewal.editMetadata().editAnnotations();
     annotations.put(ENFORCED, renewal.spec().renewTimeText());
     annotations.remove(REVOKED);

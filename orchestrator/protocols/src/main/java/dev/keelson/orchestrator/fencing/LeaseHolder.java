@@ -36,7 +36,7 @@ public final class LeaseHolder {
    * @param sent the time before the request was sent
    * @param now the time after the response arrived
    */
-  public synchronized void renewed(Lease stored, long sent, long now) {
+  public synchronized void recordRenewal(Lease stored, long sent, long now) {
     if (!FencingLease.isEnforced(stored)) {
       return;
     }
@@ -65,9 +65,9 @@ public final class LeaseHolder {
   }
 
   /** Records the server's response to a claim. A finalizer may keep a pod that was deleted by force. */
-  public synchronized void claimed(Claim claim, Pod stored) {
-    boolean over = PodPhases.isForceDeleted(stored) || PodPhases.isEnded(stored);
-    if (claim.term() == term && stored.uid().equals(claim.patch().uid()) && !over) {
+  public synchronized void recordClaim(Claim claim, Pod stored) {
+    boolean finished = PodPhases.isForceDeleted(stored) || PodPhases.isTerminal(stored);
+    if (claim.term() == term && stored.uid().equals(claim.patch().uid()) && !finished) {
       claimed.add(stored.uid());
     }
   }

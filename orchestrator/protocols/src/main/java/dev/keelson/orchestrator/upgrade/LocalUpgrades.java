@@ -6,7 +6,7 @@ import dev.keelson.base.worker.Wait;
 import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.files.SharedFile;
-import dev.keelson.orchestrator.upgrade.Facts.State;
+import dev.keelson.orchestrator.upgrade.MachineReport.State;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,11 +35,11 @@ public final class LocalUpgrades implements AutoCloseable {
   /** The newest order that the worker has not taken. A queue would fill up during a long download. */
   private final AtomicReference<Optional<Runnable>> next = new AtomicReference<>(Optional.empty());
   private final Worker worker = Workers.SYSTEM.named("upgrade").onPlatformThread()
-      .onFailure(broken -> LOG.error("Failed to follow an upgrade order", broken)).build(this::followNext);
+      .onFailure(broken -> LOG.error("Failed to follow an upgrade order", broken)).build(this::runNext);
 
   @FunctionalInterface
   public interface Fetch {
-    void to(SharedFile file, Path target) throws IOException, InterruptedException;
+    void fetchTo(SharedFile file, Path target) throws IOException, InterruptedException;
   }
 
   /** @param after the order that the script knew at the time; a later one supersedes this progress */
@@ -56,29 +56,29 @@ public final class LocalUpgrades implements AutoCloseable {
   }
 
   /** Returns this machine's facts. Blocks while the script runs, and writes nothing. */
-  public Facts facts() {
+  public MachineReport facts() {
     return withProgress(script.describe());
   }
 
   /** Returns at once. Repeat the order until it is done or has failed: it is dropped while another is installed. */
-  public void follow(Order order, Fetch fetch) {
+  public void submit(UpgradeOrder order, Fetch fetch) {
     next.set(Optional.of(() -> advance(order, fetch)));
     worker.start(); // most processes never get an order, and so need no thread
     worker.wake();
   }
 
-  private Next followNext() {
+  private Next runNext() {
     next.getAndSet(Optional.empty()).ifPresent(Runnable::run);
     return Next.idle();
   }
 
-  private Facts withProgress(Facts stored) {
+  private MachineReport withProgress(MachineReport stored) {
     var own = progress;
     return own == null || !own.after().equals(stored.orderId()) ? stored
         : stored.with(own.orderId(), own.state(), own.message());
   }
 
-  private void advance(Order order, Fetch fetch) {
+  private void advance(UpgradeOrder order, Fetch fetch) {
     var stored = script.describe();
     if (stored.state() == State.INSTALLING) {
       resume();
@@ -121,7 +121,7 @@ public final class LocalUpgrades implements AutoCloseable {
     }
   }
 
-  private void stage(Order order, Facts facts, Fetch fetch) throws IOException, InterruptedException {
+  private void stage(UpgradeOrder order, MachineReport facts, Fetch fetch) throws IOException, InterruptedException {
     var refusal = Preflight.refusal(order, facts);
     if (refusal.isPresent()) {
       throw new IOException(refusal.get());
@@ -131,29 +131,29 @@ public final class LocalUpgrades implements AutoCloseable {
     }
     script.createDirectory();
     try {
-      if (!order.file().matches(script.fetched())) {
+      if (!order.file().matches(script.packageFile())) {
         download(order, fetch);
       }
       script.run("check");
     } catch (IOException refused) {
-      Files.deleteIfExists(script.fetched());
+      Files.deleteIfExists(script.packageFile());
       throw refused;
     }
   }
 
-  private void download(Order order, Fetch fetch) throws IOException, InterruptedException {
+  private void download(UpgradeOrder order, Fetch fetch) throws IOException, InterruptedException {
     var failures = new AtomicInteger();
     try {
       var _ = Wait.forever().every(retryDelay).<Boolean, IOException>retrying(
           failed -> failed instanceof IOException && failures.incrementAndGet() < FETCHES_MAX, () -> {
-            Files.deleteIfExists(script.fetched());
-            fetch.to(order.file(), script.fetched());
+            Files.deleteIfExists(script.packageFile());
+            fetch.fetchTo(order.file(), script.packageFile());
             return true;
           });
     } catch (IOException failed) {
       throw new IOException("failed to fetch the package: " + Causes.of(failed), failed);
     }
-    if (!order.file().matches(script.fetched())) {
+    if (!order.file().matches(script.packageFile())) {
       throw new IOException("the fetched package does not have the checksum " + order.sha256());
     }
   }

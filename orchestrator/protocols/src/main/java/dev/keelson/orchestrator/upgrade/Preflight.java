@@ -7,12 +7,12 @@ import java.util.Optional;
 final class Preflight {
   private Preflight() {}
 
-  static Optional<String> refusal(Order order, Facts facts) {
+  static Optional<String> refusal(UpgradeOrder order, MachineReport facts) {
     if (!order.id().matches("[\\w.-]{1,100}") || !order.version().matches("[\\w.+~:-]{1,100}")) {
       return Optional.of("the order's ID or version is malformed");
     }
     if (facts.switchedOff()) {
-      return Optional.of("upgrades are switched off by " + Facts.SWITCH);
+      return Optional.of("upgrades are switched off by " + MachineReport.SWITCH);
     }
     if (!facts.obstacle().isEmpty()) {
       return Optional.of(facts.obstacle());
@@ -27,7 +27,7 @@ final class Preflight {
     if (PackageVersions.compare(order.version(), facts.version()) < 0) {
       return Optional.of("version " + order.version() + " is older than the installed " + facts.version());
     }
-    long missing = Order.missingMebibytes(order.size(), facts.freeBytes());
+    long missing = UpgradeOrder.missingMebibytes(order.size(), facts.freeBytes());
     return missing == 0 ? Optional.empty() : Optional.of("the upgrade needs another " + missing
         + " MiB of disk space in /var/lib and " + facts.installed().prefix());
   }

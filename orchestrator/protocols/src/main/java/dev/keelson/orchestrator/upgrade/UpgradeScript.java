@@ -23,25 +23,25 @@ import java.util.Map;
  * @param root {@code /}, except in tests
  */
 record UpgradeScript(Path home, Path root) {
-  private static final String SECONDS_MAX = "300";
+  private static final String TIMEOUT_SECONDS = "300";
 
-  Path fetched() {
-    return work().resolve("fetched/package");
+  Path packageFile() {
+    return workDirectory().resolve("fetched/package");
   }
 
   void createDirectory() throws IOException {
-    Files.createDirectories(fetched().resolveSibling(""),
+    Files.createDirectories(packageFile().resolveSibling(""),
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
   }
 
   /** Returns the machine's facts. If the script fails, its error is reported as the obstacle. */
-  Facts describe() {
+  MachineReport describe() {
     var values = new HashMap<String, String>();
     try {
       values.put("machine", Sha256.hex(Files.readString(Path.of("/proc/sys/kernel/random/boot_id"))
           + Files.readSymbolicLink(Path.of("/proc/self/ns/net"))).substring(0, 16));
       // Read first, so that a final state comes with the final version. The script may be broken during an upgrade.
-      var state = work().resolve("state");
+      var state = workDirectory().resolve("state");
       if (Files.isReadable(state)) {
         parse(Files.readString(state), values);
       }
@@ -49,12 +49,12 @@ record UpgradeScript(Path home, Path root) {
     } catch (IOException failed) {
       values.put("obstacle", "INSTALLING".equals(values.get("state")) ? "" : Causes.of(failed));
     }
-    var installed = new Facts.Installed(values.getOrDefault("version", Product.version()), Product.architecture(),
-        PackageKind.valueOf(values.getOrDefault("kind", "none").toUpperCase(Locale.ROOT)),
+    var installed = new MachineReport.Installed(values.getOrDefault("version", Product.version()),
+        Product.architecture(), PackageKind.valueOf(values.getOrDefault("kind", "none").toUpperCase(Locale.ROOT)),
         values.getOrDefault("prefix", ""), freeBytes(), values.getOrDefault("previous", ""));
-    return new Facts(values.getOrDefault("machine", ""), installed, values.getOrDefault("obstacle", ""),
-        Files.exists(root.resolve(Facts.SWITCH.substring(1))), values.getOrDefault("order", ""),
-        Facts.State.valueOf(values.getOrDefault("state", "NONE")), values.getOrDefault("message", ""));
+    return new MachineReport(values.getOrDefault("machine", ""), installed, values.getOrDefault("obstacle", ""),
+        Files.exists(root.resolve(MachineReport.SWITCH.substring(1))), values.getOrDefault("order", ""),
+        MachineReport.State.valueOf(values.getOrDefault("state", "NONE")), values.getOrDefault("message", ""));
   }
 
   /** Returns the output, which is the exception's message if the script fails. */
@@ -63,7 +63,7 @@ record UpgradeScript(Path home, Path root) {
     if (!Files.exists(script)) {
       throw new IOException("it was not installed from a package");
     }
-    var command = new ArrayList<>(List.of("timeout", SECONDS_MAX, "sh", script.toString()));
+    var command = new ArrayList<>(List.of("timeout", TIMEOUT_SECONDS, "sh", script.toString()));
     command.addAll(List.of(arguments));
     var process = new ProcessBuilder(command).redirectErrorStream(true).redirectInput(new File("/dev/null")).start();
     try (var output = process.getInputStream()) {
@@ -79,14 +79,14 @@ record UpgradeScript(Path home, Path root) {
     }
   }
 
-  private Path work() {
+  private Path workDirectory() {
     return root.resolve(LocalUpgrades.DIRECTORY);
   }
 
   /** A fetched package counts as free, because the next order reuses or replaces it. */
   private long freeBytes() {
-    var existing = Files.exists(work()) ? work() : work().resolveSibling("");
-    return Math.min(spareBytes(home), spareBytes(existing)) + fetched().toFile().length();
+    var existing = Files.exists(workDirectory()) ? workDirectory() : workDirectory().resolveSibling("");
+    return Math.min(spareBytes(home), spareBytes(existing)) + packageFile().toFile().length();
   }
 
   private static long spareBytes(Path directory) {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.orchestrator.client.liveness.HeartbeatPace;
+import dev.keelson.orchestrator.client.liveness.HeartbeatSchedule;
 import dev.keelson.orchestrator.types.coordination.v1.Lease;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
@@ -25,8 +25,8 @@ final class LeaseHolderTest {
   private void renew(long sent, long received) {
     var lease = Lease.empty();
     lease.editSpec().setRenewTime(Instant.ofEpochSecond(sent));
-    FencingLease.promise(lease);
-    holder.renewed(lease, at(sent), at(received));
+    FencingLease.markEnforced(lease);
+    holder.recordRenewal(lease, at(sent), at(received));
   }
 
   @Test
@@ -35,7 +35,7 @@ final class LeaseHolderTest {
     renew(0, 1);
     var claim = holder.claim("p", at(1)).orElseThrow();
     assertEquals(OptionalLong.empty(), holder.deadline("p"));
-    holder.claimed(claim, claim.patch());
+    holder.recordClaim(claim, claim.patch());
     renew(10, 27);
     assertEquals(OptionalLong.of(at(38)), holder.deadline("p"));
     assertEquals(Optional.empty(), holder.claim("p", at(27)));
@@ -45,9 +45,9 @@ final class LeaseHolderTest {
   void a_gap_voids_all_claims_including_those_under_way() {
     renew(0, 1);
     var claim = holder.claim("p", at(1)).orElseThrow();
-    holder.claimed(claim, claim.patch());
+    holder.recordClaim(claim, claim.patch());
     renew(20, 28);
-    holder.claimed(claim, claim.patch());
+    holder.recordClaim(claim, claim.patch());
     assertEquals(OptionalLong.empty(), holder.deadline("p"));
     assertNotEquals(claim.patch(), holder.claim("p", at(28)).orElseThrow().patch());
   }
@@ -58,12 +58,12 @@ final class LeaseHolderTest {
     renew(0, 1);
     var stored = Pod.empty();
     stored.editMetadata().setUid(uid).setDeletionTimestamp(Instant.EPOCH).setDeletionGracePeriodSeconds(grace);
-    holder.claimed(holder.claim("p", at(1)).orElseThrow(), stored);
+    holder.recordClaim(holder.claim("p", at(1)).orElseThrow(), stored);
     assertEquals(runs, holder.deadline(uid).isPresent());
   }
 
   @Test
   void the_fencing_lease_does_not_lapse_between_heartbeats() {
-    assertTrue(new HeartbeatPace(5_000).period().compareTo(Fencing.LEASE) < 0);
+    assertTrue(new HeartbeatSchedule(5_000).period().compareTo(Fencing.LEASE) < 0);
   }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.base.Sha256;
-import dev.keelson.orchestrator.upgrade.Facts.State;
+import dev.keelson.orchestrator.upgrade.MachineReport.State;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 final class LocalUpgradesTest {
-  private static final Order ORDER = new Order("a", "2.0", Sha256.hex("new"), 3, PackageKind.DEB, false, false);
+  private static final UpgradeOrder ORDER = new UpgradeOrder("a", "2.0", Sha256.hex("new"), 3, PackageKind.DEB, false,
+      false);
 
   private final Path root;
   private final LocalUpgrades upgrades;
@@ -37,8 +38,8 @@ final class LocalUpgradesTest {
     upgrades = new LocalUpgrades(new UpgradeScript(root, root), Duration.ZERO);
   }
 
-  private Facts follow(Order order, State until) {
-    upgrades.follow(order, (_, file) -> {
+  private MachineReport follow(UpgradeOrder order, State until) {
+    upgrades.submit(order, (_, file) -> {
       if (fetches.incrementAndGet() == 1) {
         throw new IOException("the server is restarting");
       }
@@ -53,8 +54,8 @@ final class LocalUpgradesTest {
 
   @Test
   void a_staged_package_is_installed_only_when_the_order_says_so() throws IOException {
-    var staged = follow(Order.of(ORDER.toJson()), State.STAGED);
-    assertEquals(staged, Facts.of(staged.toJson()));
+    var staged = follow(UpgradeOrder.of(ORDER.toJson()), State.STAGED);
+    assertEquals(staged, MachineReport.of(staged.toJson()));
     assertFalse(Files.exists(root.resolve("started")));
     assertEquals("a", follow(ORDER.toInstall(), State.DONE).orderId());
     assertEquals("start a 2.0 fetched\n", Files.readString(root.resolve("started")));
@@ -80,7 +81,7 @@ final class LocalUpgradesTest {
       """)
   void a_bad_order_is_refused(
       String version, String content, long size, PackageKind kind, boolean rollback, String reason) {
-    var facts = follow(new Order("a", version, Sha256.hex(content), size, kind, rollback, true), State.FAILED);
+    var facts = follow(new UpgradeOrder("a", version, Sha256.hex(content), size, kind, rollback, true), State.FAILED);
     assertTrue(facts.message().contains(reason), facts.message());
     assertFalse(Files.exists(root.resolve("started")));
   }

@@ -13,22 +13,22 @@ import org.slf4j.LoggerFactory;
 final class AsyncRequests implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AsyncRequests.class);
 
-  private final Semaphore places = new Semaphore(Limits.REQUESTS_MAX);
+  private final Semaphore permits = new Semaphore(Limits.REQUESTS_MAX);
 
   /** Waits a limited time for running requests, so that they do not conflict with the next leader's. */
   @Override
   public void close() {
     try {
-      if (!places.tryAcquire(Limits.REQUESTS_MAX, Limits.SHUTDOWN_WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!permits.tryAcquire(Limits.REQUESTS_MAX, Limits.SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         LOG.warn("Timed out waiting for requests to the API server; some pod bindings may still complete");
       }
-    } catch (InterruptedException hurried) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
 
   /** Runs the requests in order until one fails, and returns whether all succeeded. */
-  static boolean succeed(List<Runnable> requests) {
+  static boolean runAll(List<Runnable> requests) {
     try {
       requests.forEach(Runnable::run);
       return true;
@@ -40,14 +40,14 @@ final class AsyncRequests implements AutoCloseable {
 
   /** Starts a request, and blocks only while too many are running. */
   void send(Runnable request) throws InterruptedException {
-    places.acquire();
+    permits.acquire();
     Threads.start("scheduler request", () -> {
       try {
         request.run();
-      } catch (Refusal | Unreachable lost) {
-        LOG.debug("Scheduler request failed: {}", lost.getMessage());
+      } catch (Refusal | Unreachable failure) {
+        LOG.debug("Scheduler request failed: {}", failure.getMessage());
       } finally {
-        places.release();
+        permits.release();
       }
     });
   }

@@ -16,8 +16,8 @@ final class Budgets {
   }
 
   private static DisruptionBudget budget(PodDisruptionBudget budget) {
-    var going = Set.copyOf(budget.status().disruptedPods().keySet());
+    var disruptedPods = Set.copyOf(budget.status().disruptedPods().keySet());
     return new DisruptionBudget(budget.namespace(), LabelSelector.of(budget.spec().selector()),
-        budget.status().disruptionsAllowed(), going);
+        budget.status().disruptionsAllowed(), disruptedPods);
   }
 }

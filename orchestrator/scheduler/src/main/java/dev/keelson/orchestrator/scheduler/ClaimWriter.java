@@ -70,13 +70,13 @@ final class ClaimWriter {
         if (attempt > 0 || PodClaims.isReservedFor(claim, pod)) {
           claim = client.get(ResourceClaim.TYPE, ObjectKey.of(claim));
         }
-        if (!isAsDecided(claim, reservation)) {
+        if (!isUnchangedSince(claim, reservation)) {
           break;
         }
         if (!PodClaims.isReservedFor(claim, pod)) {
-          claim = reservation.allocation().isPresent() ? protect(claim) : claim;
+          claim = reservation.allocation().isPresent() ? addFinalizer(claim) : claim;
           writing = true;
-          claim = client.updateStatus(ResourceClaim.TYPE, reserved(claim, pod, reservation));
+          claim = client.updateStatus(ResourceClaim.TYPE, withReservation(claim, pod, reservation));
         }
         return new Write(reservation, Outcome.WRITTEN, version(claim));
       } catch (Refusal | Unreachable failed) {
@@ -92,12 +92,12 @@ final class ClaimWriter {
     return new Write(reservation, Outcome.REFUSED, 0);
   }
 
-  private static boolean isAsDecided(ResourceClaim claim, Reservation reservation) {
+  private static boolean isUnchangedSince(ResourceClaim claim, Reservation reservation) {
     return claim.uid().equals(reservation.claim().uid()) && !claim.isDeleting()
         && claim.status().allocation().equals(reservation.claim().status().allocation());
   }
 
-  private ResourceClaim protect(ResourceClaim claim) {
+  private ResourceClaim addFinalizer(ResourceClaim claim) {
     if (claim.metadata().finalizers().contains(FINALIZER)) {
       return claim;
     }
@@ -106,7 +106,7 @@ final class ClaimWriter {
     return client.update(ResourceClaim.TYPE, updated);
   }
 
-  private ResourceClaim reserved(ResourceClaim claim, PodInfo pod, Reservation reservation) {
+  private ResourceClaim withReservation(ResourceClaim claim, PodInfo pod, Reservation reservation) {
     var updated = claim.copy();
     var status = updated.editStatus();
     reservation.allocation().ifPresent(allocation ->

@@ -31,16 +31,16 @@ final class DeviceBinder {
 
   private final ApiClient client;
   private final InstantSource clock;
-  private final InformedDevices devices;
+  private final CachedDevices devices;
   private final ClaimWriter writer;
-  private final List<Unseen> unseen = new ArrayList<>();
+  private final List<AssumedWrite> assumedWrites = new ArrayList<>();
   private final List<Wait> waits = new ArrayList<>();
 
   /** Whether the informer is known to have all allocations, except the assumed ones. */
   private boolean current;
 
   /** An allocation that has been sent, and is still assumed. */
-  private record Unseen(Write write, Instant sent) {}
+  private record AssumedWrite(Write write, Instant sent) {}
 
   /** A pod that is assumed on a node. */
   record Assignment(PodInfo pod, Pod object, NodeInfo node) {}
@@ -52,9 +52,9 @@ final class DeviceBinder {
    *
    * @param abandoned claims whose devices were not prepared in time
    */
-  record Ended(Assignment assignment, boolean ready, List<ResourceClaim> abandoned) {}
+  record WaitResult(Assignment assignment, boolean ready, List<ResourceClaim> abandoned) {}
 
-  DeviceBinder(ApiClient client, InstantSource clock, InformedDevices devices) {
+  DeviceBinder(ApiClient client, InstantSource clock, CachedDevices devices) {
     this.client = client;
     this.clock = clock;
     this.devices = devices;
@@ -74,8 +74,8 @@ final class DeviceBinder {
     return current;
   }
 
-  /** Assumes the allocations, and returns the request that writes them. Its result goes to {@link #await}. */
-  Supplier<List<Write>> order(PodInfo pod, List<Reservation> reservations) {
+  /** Assumes the allocations, and returns the request that writes them. Its result goes to {@link #startWaiting}. */
+  Supplier<List<Write>> assumeAllocations(PodInfo pod, List<Reservation> reservations) {
     reservations.forEach(each -> each.allocation().ifPresent(allocation -> devices.assume(each.claim(), allocation)));
     return () -> writer.reserve(pod, reservations);
   }
@@ -84,10 +84,10 @@ final class DeviceBinder {
     return () -> writer.deallocate(claim, pod);
   }
 
-  void await(Assignment assignment, List<Write> writes, Duration timeout) {
+  void startWaiting(Assignment assignment, List<Write> writes, Duration timeout) {
     var now = clock.instant();
     writes.stream().filter(write -> write.reservation().allocation().isPresent())
-        .forEach(write -> unseen.add(new Unseen(write, now)));
+        .forEach(write -> assumedWrites.add(new AssumedWrite(write, now)));
     waits.add(new Wait(assignment, writes, now.plus(timeout)));
   }
 
@@ -97,9 +97,9 @@ final class DeviceBinder {
   }
 
   /** Forgets the allocations whose outcome the informer shows. Returns whether that has freed devices. */
-  boolean settle() {
+  boolean forgetObserved() {
     boolean freed = false;
-    for (var each = unseen.iterator(); each.hasNext(); ) {
+    for (var each = assumedWrites.iterator(); each.hasNext(); ) {
       var entry = each.next();
       var claim = entry.write().reservation().claim();
       var cached = devices.current(claim);
@@ -117,25 +117,25 @@ final class DeviceBinder {
   }
 
   /** Ends and returns the waits that have succeeded, failed or timed out. */
-  List<Ended> look() {
+  List<WaitResult> pollFinished() {
     if (waits.isEmpty()) {
       return List.of();
     }
-    var ended = new ArrayList<Ended>();
-    waits.removeIf(wait -> end(wait).map(ended::add).orElse(false));
-    return List.copyOf(ended);
+    var finished = new ArrayList<WaitResult>();
+    waits.removeIf(wait -> resultOf(wait).map(finished::add).orElse(false));
+    return List.copyOf(finished);
   }
 
-  private Optional<Ended> end(Wait wait) {
+  private Optional<WaitResult> resultOf(Wait wait) {
     var pod = wait.assignment().pod();
     var states = wait.writes().stream().map(write -> state(write, pod)).toList();
     if (!states.contains(BindingConditions.PENDING) || states.contains(BindingConditions.FAILED)) {
-      return Optional.of(new Ended(wait.assignment(), !states.contains(BindingConditions.FAILED), List.of()));
+      return Optional.of(new WaitResult(wait.assignment(), !states.contains(BindingConditions.FAILED), List.of()));
     }
     if (clock.instant().isBefore(wait.end())) {
       return Optional.empty();
     }
-    return Optional.of(new Ended(wait.assignment(), false, wait.writes().stream()
+    return Optional.of(new WaitResult(wait.assignment(), false, wait.writes().stream()
         .flatMap(write -> devices.current(write.reservation().claim()).stream())
         .filter(claim -> BindingConditions.of(claim) != BindingConditions.MET && PodClaims.isOnlyFor(claim, pod))
         .toList()));

@@ -16,19 +16,19 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 final class Evictions {
   private final ApiClient client;
   private final Lister<Pod> pods;
-  private final Reporter reporter;
+  private final PodStatusWriter reporter;
   private final EventRecorder events;
 
-  Evictions(ApiClient client, Lister<Pod> pods, Reporter reporter, EventRecorder events) {
+  Evictions(ApiClient client, Lister<Pod> pods, PodStatusWriter reporter, EventRecorder events) {
     this.client = client;
     this.pods = pods;
     this.reporter = reporter;
     this.events = events;
   }
 
-  void carryOut(PreemptionPlan.Evict plan, Pod preemptor) {
+  void execute(PreemptionPlan.Evict plan, Pod preemptor) {
     for (var preemptionEnded : plan.preemptionEnded()) {
-      reporter.preemptionEnded(key(preemptionEnded.id()));
+      reporter.clearNomination(key(preemptionEnded.id()));
     }
     for (var victim : plan.victims()) {
       pods.get(key(victim.id())).filter(pod -> pod.uid().equals(victim.uid()))
@@ -38,9 +38,9 @@ final class Evictions {
 
   private void evict(Pod victim, Pod preemptor, String node) {
     try {
-      reporter.disrupted(victim, Observation.schedulerName(preemptor)
+      reporter.markPreempted(victim, StateUpdater.schedulerName(preemptor)
           + ": preempting to accommodate a higher priority pod");
-      client.delete(Pod.TYPE, ObjectKey.of(victim), Deletion.usual().ifUid(victim.uid()));
+      client.delete(Pod.TYPE, ObjectKey.of(victim), Deletion.defaults().ifUid(victim.uid()));
       events.record(victim, EventType.NORMAL, "Preempted",
           "Preempted by pod " + preemptor.uid() + " on node " + node);
     } catch (Refusal refused) {

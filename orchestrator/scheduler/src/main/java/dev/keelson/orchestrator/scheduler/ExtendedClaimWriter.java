@@ -72,7 +72,7 @@ record ExtendedClaimWriter(ApiClient client, EventRecorder events) {
       if (!claim.status().isEmpty()) {
         client.updateStatus(ResourceClaim.TYPE, claim.setStatus(ResourceClaimStatus.empty()));
       }
-      client.deleteIfThere(ResourceClaim.TYPE, ObjectKey.of(claim), Deletion.usual().ifUid(claim.uid()));
+      client.deleteIfExists(ResourceClaim.TYPE, ObjectKey.of(claim), Deletion.defaults().ifUid(claim.uid()));
     }
   }
 

@@ -28,18 +28,18 @@ final class Inbox {
     record Devices(Change.DevicesChanged change) implements Item {}
 
     /** The continuation of a finished API request. */
-    record Returned(Runnable then) implements Item {}
+    record RequestDone(Runnable then) implements Item {}
   }
 
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition filled = lock.newCondition();
+  private final Condition notEmpty = lock.newCondition();
   private Set<Item> items = new LinkedHashSet<>();
 
   void put(Item item) {
     lock.lock();
     try {
       items.add(item);
-      filled.signal();
+      notEmpty.signal();
     } finally {
       lock.unlock();
     }
@@ -51,7 +51,7 @@ final class Inbox {
     try {
       var left = timeout.toNanos();
       while (items.isEmpty() && left > 0) {
-        left = filled.awaitNanos(left);
+        left = notEmpty.awaitNanos(left);
       }
       var taken = new ArrayList<>(items);
       items = new LinkedHashSet<>();

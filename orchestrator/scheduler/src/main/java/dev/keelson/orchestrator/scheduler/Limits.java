@@ -11,7 +11,7 @@ final class Limits {
   static final int REQUESTS_MAX = 48;
 
   /** The wait for running requests at shutdown. Another process may lead after 5 s (15 s lease less 10 s deadline). */
-  static final Duration SHUTDOWN_WAIT_MAX = Duration.ofSeconds(4);
+  static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(4);
 
   /** The longest time for which the idle scheduling thread sleeps. */
   static final Duration IDLE_MAX = Duration.ofSeconds(30);
@@ -19,7 +19,7 @@ final class Limits {
   /** Requests for an explanation that wait while another one is computed. */
   static final int EXPLANATIONS_WAITING_MAX = 16;
   /** How long such a request waits for its turn, and then for the informers. */
-  static final Duration EXPLANATION_WAIT_MAX = Duration.ofSeconds(10);
+  static final Duration EXPLANATION_TIMEOUT = Duration.ofSeconds(10);
   /** How long the informers stay open after an explanation, so that a view that refreshes does not list all pods. */
   static final Duration EXPLANATION_LINGER = Duration.ofSeconds(30);
 

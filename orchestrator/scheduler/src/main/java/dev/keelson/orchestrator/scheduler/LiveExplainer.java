@@ -41,7 +41,7 @@ public final class LiveExplainer implements AutoCloseable {
   private final InformerPool pool;
   private final SchedulerConfiguration configuration;
   /** Guards the fields below. */
-  private final ReentrantLock turn = new ReentrantLock(true);
+  private final ReentrantLock lock = new ReentrantLock(true);
   private @Nullable Informers informers;
   private long requests;
 
@@ -58,26 +58,27 @@ public final class LiveExplainer implements AutoCloseable {
    */
   public Explanation explain(Pod object, boolean seesCluster) throws InterruptedException {
     var pod = PodReader.read(object);
-    var own = new Remedy.Target("Pod", pod.id().namespace(), pod.id().name());
+    var podTarget = new Remedy.Target("Pod", pod.id().namespace(), pod.id().name());
     var gates = object.spec().schedulingGates().stream().map(PodSchedulingGate::name).toList();
     if (!gates.isEmpty()) {
       return Explanation.of(State.BLOCKED, "Scheduling gates hold this pod back",
           List.of("The scheduler ignores a pod until all of its gates are removed: " + String.join(", ", gates) + "."),
-          List.of(Remedy.of("Check the controller that should remove them, or remove spec.schedulingGates.", own)));
+          List.of(Remedy.of("Check the controller that should remove them, or remove spec.schedulingGates.",
+              podTarget)));
     }
-    var scheduler = Observation.schedulerName(object);
+    var scheduler = StateUpdater.schedulerName(object);
     var profile = configuration.profiles().get(scheduler);
     if (profile == null) {
       return Explanation.of(State.BLOCKED, "This pod is waiting for the scheduler \"" + scheduler + "\"",
           List.of("The built-in scheduler handles only " + String.join(", ", configuration.profiles().keySet()) + "."),
-          List.of(Remedy.of("Check that this scheduler is running, or remove spec.schedulerName.", own)));
+          List.of(Remedy.of("Check that this scheduler is running, or remove spec.schedulerName.", podTarget)));
     }
-    return inTurn(pod, profile, seesCluster);
+    return explainLocked(pod, profile, seesCluster);
   }
 
-  private Explanation inTurn(PodInfo pod, Profile profile, boolean seesCluster) throws InterruptedException {
-    if (turn.getQueueLength() >= Limits.EXPLANATIONS_WAITING_MAX
-        || !turn.tryLock(Limits.EXPLANATION_WAIT_MAX.toMillis(), MILLISECONDS)) {
+  private Explanation explainLocked(PodInfo pod, Profile profile, boolean seesCluster) throws InterruptedException {
+    if (lock.getQueueLength() >= Limits.EXPLANATIONS_WAITING_MAX
+        || !lock.tryLock(Limits.EXPLANATION_TIMEOUT.toMillis(), MILLISECONDS)) {
       throw Refusals.tooManyRequests("too many pods are being explained; try again later", 1);
     }
     try {
@@ -85,9 +86,9 @@ public final class LiveExplainer implements AutoCloseable {
       return seesCluster ? Explainer.inFull(pod, snapshot, profile) : Explainer.restricted(pod, snapshot, profile);
     } finally {
       long request = ++requests;
-      turn.unlock();
+      lock.unlock();
       Workers.SYSTEM.named("explainer linger").firstAfter(Limits.EXPLANATION_LINGER).start(() -> {
-        releaseAfter(request);
+        closeIfIdle(request);
         return Next.done();
       });
     }
@@ -99,19 +100,19 @@ public final class LiveExplainer implements AutoCloseable {
     var nodes = open.of(Node.TYPE);
     var pods = open.of(Pod.TYPE);
     // An explanation should not depend on the load of this server, so the device search gets no timeout.
-    var devices = new InformedDevices(open, InstantSource.fixed(Instant.EPOCH));
-    var cluster = new InformedCluster(open, new InformedVolumes(open), devices);
-    if (DynamicResources.concerns(explained)) {
-      InformedDevices.TYPES.forEach(open::of);
+    var devices = new CachedDevices(open, InstantSource.fixed(Instant.EPOCH));
+    var cluster = new CachedCluster(open, new CachedVolumes(open), devices);
+    if (DynamicResources.appliesTo(explained)) {
+      CachedDevices.TYPES.forEach(open::of);
     }
     try {
-      open.synced().get(Limits.EXPLANATION_WAIT_MAX.toMillis(), MILLISECONDS);
+      open.synced().get(Limits.EXPLANATION_TIMEOUT.toMillis(), MILLISECONDS);
     } catch (ExecutionException | TimeoutException _) {
       throw Refusals.unavailable("the server has not read all nodes and pods yet; try again later");
     }
     var state = new ClusterState();
     nodes.all().forEach(node -> state.put(NodeReader.read(node)));
-    pods.all().stream().filter(pod -> !PodPhases.isEnded(pod)).map(PodReader::read)
+    pods.all().stream().filter(pod -> !PodPhases.isTerminal(pod)).map(PodReader::read)
         .filter(pod -> !pod.uid().equals(explained.uid())).forEach(pod -> {
           if (!pod.placement().node().isEmpty()) {
             state.put(pod);
@@ -122,28 +123,28 @@ public final class LiveExplainer implements AutoCloseable {
     return state.snapshot(cluster);
   }
 
-  private void releaseAfter(long request) {
-    turn.lock();
+  private void closeIfIdle(long request) {
+    lock.lock();
     try {
       if (request == requests) {
         close();
       }
     } finally {
-      turn.unlock();
+      lock.unlock();
     }
   }
 
   /** Releases the informers. */
   @Override
   public void close() {
-    turn.lock();
+    lock.lock();
     try {
       if (informers != null) {
         informers.close();
         informers = null;
       }
     } finally {
-      turn.unlock();
+      lock.unlock();
     }
   }
 }

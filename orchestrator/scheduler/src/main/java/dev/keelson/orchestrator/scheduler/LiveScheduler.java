@@ -55,8 +55,8 @@ public final class LiveScheduler implements AutoCloseable {
   private final InstantSource clock;
   private final SchedulerMetrics metrics;
   private final SchedulingQueue queue;
-  private final Observation observation;
-  private final Cycle cycle;
+  private final StateUpdater updater;
+  private final SchedulingCycle cycle;
   private final Lister<Pod> pods;
   private final Worker worker;
 
@@ -70,9 +70,9 @@ public final class LiveScheduler implements AutoCloseable {
     queue = new SchedulingQueue(new Backoff(configuration.backoffMin(), configuration.backoffMax()));
     pods = informers.of(Pod.TYPE);
     var profiles = configuration.profiles();
-    observation = new Observation(pods, informers.of(Node.TYPE), state, queue, profiles::containsKey);
-    cycle = new Cycle(dependencies, state, queue, inbox, informers, profiles);
-    worker = Workers.SYSTEM.named("scheduler").onPlatformThread().cleanUp(metrics::leave).build(this::step);
+    updater = new StateUpdater(pods, informers.of(Node.TYPE), state, queue, profiles::containsKey);
+    cycle = new SchedulingCycle(dependencies, state, queue, inbox, informers, profiles);
+    worker = Workers.SYSTEM.named("scheduler").onPlatformThread().cleanUp(metrics::clearQueueSizes).build(this::step);
   }
 
   /** Starts a scheduler, which places its first pod when the informers have synced. */
@@ -90,7 +90,7 @@ public final class LiveScheduler implements AutoCloseable {
     informers.listen(Pod.TYPE, (before, after) -> enqueue(before, after, Inbox.Item.Pod::new));
     informers.listen(Node.TYPE, (before, after) -> enqueue(before, after, Inbox.Item.Node::new));
     informers.listen(Node.TYPE, (before, after) -> {
-      if (after.map(LocalStorage::room).orElse(0L) > before.map(LocalStorage::room).orElse(0L)) {
+      if (after.map(LocalStorage::freeBytes).orElse(0L) > before.map(LocalStorage::freeBytes).orElse(0L)) {
         inbox.put(new Inbox.Item.Volumes());
       }
     });
@@ -126,7 +126,7 @@ public final class LiveScheduler implements AutoCloseable {
     worker.cancel();
     try {
       var _ = worker.awaitEnd(ChronoUnit.FOREVER.getDuration());
-    } catch (InterruptedException hurried) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
     cycle.close();
@@ -135,19 +135,19 @@ public final class LiveScheduler implements AutoCloseable {
   private Next step() throws InterruptedException {
     for (var item : inbox.take(timeout())) {
       try {
-        look(item);
+        process(item);
       } catch (RuntimeException broken) {
         // The other items have left the inbox too, and would be lost.
         LOG.error("Scheduler failed to process {}", item, broken);
       }
     }
-    cycle.lookAtDevices();
-    cycle.lookAtVolumes();
+    cycle.pollDevices();
+    cycle.pollVolumes();
     var next = queue.poll(clock.instant());
     if (next.isPresent()) {
       schedule(next.get());
     }
-    metrics.waiting(queue.sizes());
+    metrics.setQueueSizes(queue.sizes());
     return Next.now();
   }
 
@@ -160,18 +160,18 @@ public final class LiveScheduler implements AutoCloseable {
         .filter(wait -> wait.compareTo(Limits.IDLE_MAX) < 0).orElse(Limits.IDLE_MAX);
   }
 
-  private void look(Inbox.Item item) {
+  private void process(Inbox.Item item) {
     var now = clock.instant();
     switch (item) {
-      case Inbox.Item.Pod(var key) -> observation.pod(key, now);
-      case Inbox.Item.Node(var key) -> observation.node(key, now);
-      case Inbox.Item.Volumes _ -> observation.volumes(now);
+      case Inbox.Item.Pod(var key) -> updater.syncPod(key, now);
+      case Inbox.Item.Node(var key) -> updater.syncNode(key, now);
+      case Inbox.Item.Volumes _ -> updater.volumesChanged(now);
       case Inbox.Item.Slices _ -> {
         cycle.slicesChanged();
         queue.changed(ANY_DEVICES, now);
       }
       case Inbox.Item.Devices(var change) -> queue.changed(change, now);
-      case Inbox.Item.Returned(var then) -> then.run();
+      case Inbox.Item.RequestDone(var then) -> then.run();
     }
   }
 

@@ -31,7 +31,7 @@ import java.util.Optional;
  */
 final class VolumeBinder {
   private final ApiClient client;
-  private final InformedVolumes volumes;
+  private final CachedVolumes volumes;
   private final Lister<Node> nodes;
   private final Map<String, Wait> waits = new HashMap<>();
 
@@ -40,22 +40,22 @@ final class VolumeBinder {
    *
    * @param before the claim or volume as it was before the write, by claim name
    */
-  record Order(PodInfo pod, Pod object, String node, VolumeChoice choice, Map<String, ApiObject> before,
+  record VolumeAssignment(PodInfo pod, Pod object, String node, VolumeChoice choice, Map<String, ApiObject> before,
       List<Runnable> writes) {}
 
-  private record Wait(Order order, Instant end) {}
+  private record Wait(VolumeAssignment order, Instant end) {}
 
   /** The result of a pod's wait for its volumes. */
-  record Ended(Order order, Optional<String> failure) {}
+  record Ended(VolumeAssignment order, Optional<String> failure) {}
 
-  VolumeBinder(ApiClient client, InformedVolumes volumes, Lister<Node> nodes) {
+  VolumeBinder(ApiClient client, CachedVolumes volumes, Lister<Node> nodes) {
     this.client = client;
     this.volumes = volumes;
     this.nodes = nodes;
   }
 
   /** Reserves the chosen volumes, and returns the writes that bind them. */
-  Order order(PodInfo pod, Pod object, String node, VolumeChoice choice) {
+  VolumeAssignment assumeVolumes(PodInfo pod, Pod object, String node, VolumeChoice choice) {
     var writes = new ArrayList<Runnable>();
     var before = new HashMap<String, ApiObject>();
     choice.taken().forEach((name, volumeName) -> {
@@ -63,26 +63,26 @@ final class VolumeBinder {
       volumes.reserve(volumeName, key);
       volumes.claimObject(key).ifPresent(claim -> volumes.volumeObject(volumeName).ifPresent(volume -> {
         before.put(name, volume);
-        writes.add(() -> setAside(volume, claim));
+        writes.add(() -> preBind(volume, claim));
       }));
     });
     choice.made().forEach(name -> volumes.claimObject(new ObjectKey(pod.id().namespace(), name)).ifPresent(claim -> {
       before.put(name, claim);
       writes.add(() -> selectNode(claim, node));
     }));
-    return new Order(pod, object, node, choice, before, writes);
+    return new VolumeAssignment(pod, object, node, choice, before, writes);
   }
 
-  private void setAside(PersistentVolume volume, PersistentVolumeClaim claim) {
+  private void preBind(PersistentVolume volume, PersistentVolumeClaim claim) {
     if (volume.spec().hasClaimRef()) {
       return;
     }
-    var given = volume.copy();
-    given.editSpec().editClaimRef().setKind("PersistentVolumeClaim").setApiVersion("v1")
+    var preBound = volume.copy();
+    preBound.editSpec().editClaimRef().setKind("PersistentVolumeClaim").setApiVersion("v1")
         .setNamespace(claim.namespace()).setName(claim.name())
         .setUid(claim.uid()).setResourceVersion(claim.metadata().resourceVersion());
-    VolumeAnnotations.put(given, VolumeAnnotations.BOUND_BY_CONTROLLER, "yes");
-    client.update(PersistentVolume.TYPE, given);
+    VolumeAnnotations.put(preBound, VolumeAnnotations.BOUND_BY_CONTROLLER, "yes");
+    client.update(PersistentVolume.TYPE, preBound);
   }
 
   private void selectNode(PersistentVolumeClaim claim, String node) {
@@ -93,8 +93,8 @@ final class VolumeBinder {
     }
   }
 
-  /** Starts waiting for the bindings after the writes. {@link #look} checks the result. */
-  void await(Order order, Instant end) {
+  /** Starts waiting for the bindings after the writes. {@link #pollFinished} checks the result. */
+  void startWaiting(VolumeAssignment order, Instant end) {
     waits.put(order.pod().uid(), new Wait(order, end));
   }
 
@@ -104,11 +104,11 @@ final class VolumeBinder {
   }
 
   /** Ends and returns the waits that have succeeded, failed or timed out. */
-  List<Ended> look(Instant now) {
+  List<Ended> pollFinished(Instant now) {
     if (waits.isEmpty()) {
       return List.of();
     }
-    var ended = new ArrayList<Ended>();
+    var finished = new ArrayList<Ended>();
     for (var wait : List.copyOf(waits.values())) {
       var order = wait.order();
       var failure = Optional.<String>empty();
@@ -124,19 +124,19 @@ final class VolumeBinder {
       }
       if (bound || failure.isPresent()) {
         waits.remove(order.pod().uid());
-        settle(order.pod());
-        ended.add(new Ended(order, failure));
+        unreserveAll(order.pod());
+        finished.add(new Ended(order, failure));
       }
     }
-    return List.copyOf(ended);
+    return List.copyOf(finished);
   }
 
   /** Drops the reservations of a pod's claims. */
-  void settle(PodInfo pod) {
-    pod.demand().claims().forEach(claim -> volumes.settle(new ObjectKey(pod.id().namespace(), claim.name())));
+  void unreserveAll(PodInfo pod) {
+    pod.demand().claims().forEach(claim -> volumes.unreserve(new ObjectKey(pod.id().namespace(), claim.name())));
   }
 
-  private Optional<String> failure(Order order, ObjectKey key, Claim claim) {
+  private Optional<String> failure(VolumeAssignment order, ObjectKey key, Claim claim) {
     // The node's labels may have changed since it was chosen: a driver adds its topology when it registers.
     var node = nodes.get(ObjectKey.of(order.node()));
     if (node.isEmpty()) {
@@ -146,7 +146,7 @@ final class VolumeBinder {
     return switch (claim) {
       case Claim.Bound(var volume) when !volume.reach().includes(NodeReader.read(node.get())) -> Optional.of(
           "pv \"" + volume.name() + "\" node affinity doesn't match node \"" + order.node() + "\"");
-      case Claim.Waiting _ -> withdrawn(order, key);
+      case Claim.Waiting _ -> undoneWrite(order, key);
       case Claim.Missing _, Claim.Deleting _ -> Optional.of(name + " was deleted");
       // A bound claim may reach the cache before its new volume does.
       case Claim.Lost _ -> volumes.claimObject(key)
@@ -160,7 +160,7 @@ final class VolumeBinder {
    * Checks whether a write was undone; a provisioner that cannot use the node removes the node's name. The write was
    * conditional, so every other version that the cache shows from then on is at least as new.
    */
-  private Optional<String> withdrawn(Order order, ObjectKey key) {
+  private Optional<String> undoneWrite(VolumeAssignment order, ObjectKey key) {
     var before = order.before().get(key.name());
     var taken = order.choice().taken().get(key.name());
     var claim = volumes.claimObject(key);

@@ -35,7 +35,7 @@ final class VolumeReader {
   }
 
   static Optional<Attachment> attachment(PersistentVolume volume) {
-    return CsiVolume.ofValid(volume).map(Attachment::of);
+    return CsiVolume.ofIfValid(volume).map(Attachment::of);
   }
 
   /** A volume of several zones names them as {@code a__b}. */

@@ -23,7 +23,7 @@ import java.util.SplittableRandom;
 /** Pods and nodes as tests write them: YAML in few words. */
 public final class Given {
   public static final Profile USUAL =
-      SchedulerConfiguration.usual().profiles().firstEntry().getValue();
+      SchedulerConfiguration.defaults().profiles().firstEntry().getValue();
 
   private Given() {}
 

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 /** The flags of the audit log. */
 final class LogFlags {
   private static final SinkChecks CHECKS = new SinkChecks("--audit-log-");
-  private static final int USUAL_MEGABYTES = 100;
+  private static final int DEFAULT_MEGABYTES = 100;
 
   @Option(names = "--audit-log-path", paramLabel = "FILE",
       description = "File to which audit events are written; - for standard output.")
@@ -90,20 +90,20 @@ final class LogFlags {
 
   Optional<Destination> destination() throws IOException {
     var sink = sink();
-    var usual = new LogFlags().sink();
-    CHECKS.check(sink, usual, version);
+    var defaults = new LogFlags().sink();
+    CHECKS.check(sink, defaults, version);
     CHECKS.require(format.equals("json") || format.equals("legacy"), "format must be json or legacy");
     CHECKS.require(megabytes >= 0, "maxsize must not be negative");
     CHECKS.require(days >= 0, "maxage must not be negative");
     CHECKS.require(backups >= 0, "maxbackup must not be negative");
     boolean rotates = megabytes > 0 || days > 0 || backups > 0 || compress;
     if (path == null) {
-      CHECKS.require(!rotates && format.equals("json") && sink.equals(usual),
+      CHECKS.require(!rotates && format.equals("json") && sink.equals(defaults),
           "* have no effect without --audit-log-path: set it, or remove them");
       return Optional.empty();
     }
-    var log = new LogSettings(path, format.equals("legacy"), (long) (megabytes > 0 ? megabytes : USUAL_MEGABYTES) << 20,
-        Duration.ofDays(days), backups, compress);
+    var log = new LogSettings(path, format.equals("legacy"),
+        (long) (megabytes > 0 ? megabytes : DEFAULT_MEGABYTES) << 20, Duration.ofDays(days), backups, compress);
     CHECKS.require(!path.toString().isEmpty(), "path is empty: give a file, or - for standard output");
     CHECKS.require(!(rotates && log.isStandardOutput()),
         "path=- is not rotated: remove --audit-log-maxsize, -maxage, -maxbackup and -compress, or give a file");

@@ -26,12 +26,12 @@ record SinkChecks(String prefix) {
   }
 
   Duration duration(String flag, String text) throws IOException {
-    return GoDuration.find(text).filter(time -> !time.isNegative())
+    return GoDuration.tryParse(text).filter(time -> !time.isNegative())
         .orElseThrow(() -> new IOException(prefix + flag + " must be a duration, such as 10s"));
   }
 
-  /** @param usual the settings without flags */
-  void check(SinkSettings settings, SinkSettings usual, String version) throws IOException {
+  /** @param defaults the settings without flags */
+  void check(SinkSettings settings, SinkSettings defaults, String version) throws IOException {
     var batching = settings.batching();
     var throttling = batching.throttling();
     var truncation = settings.truncation();
@@ -42,15 +42,15 @@ record SinkChecks(String prefix) {
     require(!throttling.enabled() || throttling.burst() > 0, "batch-throttle-burst must be positive");
     require(truncation.eventBytes() > 0 && truncation.eventBytes() <= truncation.batchBytes(),
         "truncate-max-event-size must be positive, and at most " + prefix + "truncate-max-batch-size");
-    require(truncation.enabled() || truncation.equals(usual.truncation()),
+    require(truncation.enabled() || truncation.equals(defaults.truncation()),
         "truncate-max-* have no effect without " + prefix + "truncate-enabled: set it, or remove them");
-    require(settings.mode() == Mode.BATCH || batching.equals(usual.batching()),
+    require(settings.mode() == Mode.BATCH || batching.equals(defaults.batching()),
         "batch-* have no effect in a blocking mode: remove them, or set " + prefix + "mode=batch");
   }
 
   /** Returns a warning instead of an error, because kube-apiserver starts with such flags. */
-  Optional<String> warning(Throttling given, Throttling usual) {
-    return given.enabled() || (given.qps() == usual.qps() && given.burst() == usual.burst()) ? Optional.empty()
+  Optional<String> warning(Throttling given, Throttling defaults) {
+    return given.enabled() || (given.qps() == defaults.qps() && given.burst() == defaults.burst()) ? Optional.empty()
         : Optional.of(prefix + "batch-throttle-qps and -burst have no effect unless " + prefix
             + "batch-throttle-enable is true: set it, or remove them");
   }

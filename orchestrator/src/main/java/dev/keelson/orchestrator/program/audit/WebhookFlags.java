@@ -72,10 +72,10 @@ final class WebhookFlags {
 
   Optional<Destination> destination() throws IOException {
     var sink = sink();
-    var usual = new WebhookFlags();
-    CHECKS.check(sink, usual.sink(), version);
+    var defaults = new WebhookFlags();
+    CHECKS.check(sink, defaults.sink(), version);
     if (kubeconfig == null) {
-      CHECKS.require(backoff.equals(usual.backoff) && sink.equals(usual.sink()),
+      CHECKS.require(backoff.equals(defaults.backoff) && sink.equals(defaults.sink()),
           "* have no effect without --audit-webhook-config-file: set it, or remove them");
       return Optional.empty();
     }

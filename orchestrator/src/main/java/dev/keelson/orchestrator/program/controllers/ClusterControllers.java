@@ -4,7 +4,7 @@ import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.authn.TokenIssuer;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.account.DefaultAccountController;
-import dev.keelson.orchestrator.controller.account.RootAuthorityController;
+import dev.keelson.orchestrator.controller.account.RootCaPublisher;
 import dev.keelson.orchestrator.controller.account.TokenSecretController;
 import dev.keelson.orchestrator.controller.account.TokenSecretController.TokenSigner;
 import dev.keelson.orchestrator.controller.attach.AttachDetachController;
@@ -13,7 +13,7 @@ import dev.keelson.orchestrator.controller.binding.BinderController;
 import dev.keelson.orchestrator.controller.bootstrap.ClusterInfoController;
 import dev.keelson.orchestrator.controller.bootstrap.TokenCleanerController;
 import dev.keelson.orchestrator.controller.certificate.ApprovalController;
-import dev.keelson.orchestrator.controller.certificate.CleaningController;
+import dev.keelson.orchestrator.controller.certificate.CsrCleanerController;
 import dev.keelson.orchestrator.controller.certificate.SigningController;
 import dev.keelson.orchestrator.controller.device.ClaimReleaseController;
 import dev.keelson.orchestrator.controller.device.ResourceClaimController;
@@ -25,7 +25,7 @@ import dev.keelson.orchestrator.controller.garbage.GarbageController;
 import dev.keelson.orchestrator.controller.namespace.NamespaceController;
 import dev.keelson.orchestrator.controller.node.DeviceTaintEvictionController;
 import dev.keelson.orchestrator.controller.node.FencingController;
-import dev.keelson.orchestrator.controller.node.NodeAddressesController;
+import dev.keelson.orchestrator.controller.node.NodeIpamController;
 import dev.keelson.orchestrator.controller.node.NodeLifecycleController;
 import dev.keelson.orchestrator.controller.node.NodeNetworkController;
 import dev.keelson.orchestrator.controller.node.NodeTtlController;
@@ -54,11 +54,11 @@ final class ClusterControllers {
 
   static List<Entry> of(ControllerSettings settings) {
     var all = new ArrayList<>(withoutSettings());
-    all.addAll(ofNodes());
+    all.addAll(nodeControllers());
     all.add(new Entry("persistentvolume-attach-detach", "attachdetach-controller",
         context -> new AttachDetachController(context, settings.forceDetach())));
     settings.clusterCidr().ifPresent(cidr -> all.add(new Entry("node-ipam", "node-controller",
-        context -> new NodeAddressesController(context, cidr, settings.serviceRanges(), settings.network()))));
+        context -> new NodeIpamController(context, cidr, settings.serviceRanges(), settings.network()))));
     all.add(new Entry(NodeNetworkController.NAME, "node-controller",
         context -> new NodeNetworkController(context, settings.network())));
     all.add(new Entry(ClusterDnsController.NAME, "cluster-dns-controller",
@@ -74,7 +74,7 @@ final class ClusterControllers {
     return List.of(
         new Entry("bootstrap-signer", "bootstrap-signer", ClusterInfoController::new),
         new Entry("certificatesigningrequest-approving", "certificate-controller", ApprovalController::new),
-        new Entry("certificatesigningrequest-cleaner", "certificate-controller", CleaningController::new),
+        new Entry("certificatesigningrequest-cleaner", "certificate-controller", CsrCleanerController::new),
         new Entry("endpoints", "endpoint-controller", EndpointsController::new),
         new Entry("endpointslice", "endpointslice-controller", "endpoint-slice-controller",
             EndpointSliceController::new),
@@ -102,7 +102,7 @@ final class ClusterControllers {
             AttributesClassProtectionController::new));
   }
 
-  private static List<Entry> ofNodes() {
+  private static List<Entry> nodeControllers() {
     return List.of(
         new Entry("device-taint-eviction", "device-taint-eviction-controller", DeviceTaintEvictionController::new),
         new Entry(FencingController.NAME, "node-controller", "fencing-controller",
@@ -115,14 +115,14 @@ final class ClusterControllers {
 
   /** The controllers that sign certificates and tokens, or publish the CA certificate. */
   private static List<Entry> withKeys(ControllerKeys keys) {
-    Supplier<String> authority = () -> Certificates.pem(keys.rootAuthorities().get());
+    Supplier<String> caBundle = () -> Certificates.pem(keys.rootAuthorities().get());
     var entries = new ArrayList<Entry>();
     if (!keys.rootAuthorities().get().isEmpty()) {
       entries.add(new Entry("root-ca-certificate-publisher", "root-ca-cert-publisher",
-          context -> new RootAuthorityController(context, authority)));
+          context -> new RootCaPublisher(context, caBundle)));
     }
     keys.tokens().ifPresent(tokens -> entries.add(new Entry("serviceaccount-token", Entry.PROGRAM,
-        context -> new TokenSecretController(context, authority, signer(tokens, context)))));
+        context -> new TokenSecretController(context, caBundle, signer(tokens, context)))));
     keys.signer().ifPresent(signer -> entries.add(
         new Entry("certificatesigningrequest-signing", "certificate-controller", context -> new SigningController(
             context, new Issuer(context.clock(), new SecureRandom()), signer, keys.signedFor()))));

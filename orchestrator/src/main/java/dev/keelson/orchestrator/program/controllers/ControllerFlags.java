@@ -1,10 +1,10 @@
 package dev.keelson.orchestrator.program.controllers;
 
 import dev.keelson.orchestrator.controller.balancer.AddressPool;
-import dev.keelson.orchestrator.controller.node.NodeAddressesController;
+import dev.keelson.orchestrator.controller.node.NodeIpamController;
 import dev.keelson.orchestrator.controller.node.NodeNetworkController;
 import dev.keelson.orchestrator.object.ClusterNetwork;
-import dev.keelson.orchestrator.value.OptionalPart;
+import dev.keelson.orchestrator.value.OptionalComponent;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -54,30 +54,30 @@ public final class ControllerFlags {
   /**
    * Checks the flags, and converts them to settings.
    *
-   * @param usualKeys the keys to use where no flag names a file
+   * @param defaultKeys the keys to use where no flag names a file
    * @param serviceRanges the Service CIDRs, which are never allocated to nodes; empty if they are not known
    * @throws IOException if {@code --cluster-cidr} or a file is invalid
    */
-  public ControllerSettings settings(ControllerKeys usualKeys, String serviceRanges) throws IOException {
+  public ControllerSettings settings(ControllerKeys defaultKeys, String serviceRanges) throws IOException {
     var settings = new ControllerSettings(
         ControllerNames.read(controllers), allocateNodeCidrs ? Optional.of(clusterCidr) : Optional.empty(),
-        serviceRanges, pool(), network.settings(), signing.keys(usualKeys), !disableForceDetach);
-    if (!settings.network().equals(ClusterNetwork.DEFAULT) && !settings.wants(NodeNetworkController.NAME)) {
+        serviceRanges, pool(), network.settings(), signing.keys(defaultKeys), !disableForceDetach);
+    if (!settings.network().equals(ClusterNetwork.DEFAULT) && !settings.isEnabled(NodeNetworkController.NAME)) {
       throw new IOException("--pod-network, --disable-network-policy, --disable-kube-proxy and --disable=dns need the"
           + " controller " + NodeNetworkController.NAME + ": add it to --controllers");
     }
     try {
-      settings.clusterCidr().filter(_ -> settings.wants("node-ipam")).ifPresent(
-          ranges -> NodeAddressesController.check(ranges, serviceRanges));
-    } catch (IllegalArgumentException wrong) {
-      throw new IOException("--cluster-cidr=" + clusterCidr + ": " + wrong.getMessage(), wrong);
+      settings.clusterCidr().filter(_ -> settings.isEnabled("node-ipam")).ifPresent(
+          ranges -> NodeIpamController.check(ranges, serviceRanges));
+    } catch (IllegalArgumentException invalid) {
+      throw new IOException("--cluster-cidr=" + clusterCidr + ": " + invalid.getMessage(), invalid);
     }
     return settings;
   }
 
   /** A disabled load balancer gets an empty pool, so that its controller releases the addresses it has assigned. */
   private Optional<AddressPool> pool() {
-    if (!network.has(OptionalPart.LOAD_BALANCER)) {
+    if (!network.has(OptionalComponent.LOAD_BALANCER)) {
       return Optional.of(AddressPool.parse(List.of()));
     }
     var pool = balancers.stream().filter(range -> !range.isEmpty()).toList(); // an empty flag removes an inherited pool
@@ -85,7 +85,7 @@ public final class ControllerFlags {
   }
 
   public boolean hasDns() {
-    return network.has(OptionalPart.DNS);
+    return network.has(OptionalComponent.DNS);
   }
 
   public boolean isInBalancerPool(String address) {
@@ -101,8 +101,8 @@ public final class ControllerFlags {
           AddressPool.parse(List.of(text));
         }
         return text;
-      } catch (IllegalArgumentException wrong) {
-        throw new TypeConversionException(wrong.getMessage());
+      } catch (IllegalArgumentException invalid) {
+        throw new TypeConversionException(invalid.getMessage());
       }
     }
   }

@@ -20,16 +20,16 @@ import java.util.function.Supplier;
 public record ControllerKeys(Supplier<List<X509Certificate>> rootAuthorities, Optional<Supplier<TokenKeys>> tokens,
     Optional<Supplier<Identity>> signer, Duration signedFor) {
   /** kube-controller-manager's --cluster-signing-duration. */
-  static final Duration SIGNED_FOR = Duration.ofDays(365);
+  static final Duration SIGNING_DURATION = Duration.ofDays(365);
 
   /** Returns the CAs to publish, without any signing keys. */
   public static ControllerKeys none(List<X509Certificate> rootAuthorities) {
-    return new ControllerKeys(() -> rootAuthorities, Optional.empty(), Optional.empty(), SIGNED_FOR);
+    return new ControllerKeys(() -> rootAuthorities, Optional.empty(), Optional.empty(), SIGNING_DURATION);
   }
 
   /** Returns the keys of an API server in the same process. They follow its key rotations. */
   public static ControllerKeys of(Supplier<ClusterKeys> keys) {
     return new ControllerKeys(() -> keys.get().rootAuthorities(), Optional.of(() -> keys.get().tokens()),
-        keys.get().signer().map(_ -> () -> keys.get().signer().orElseThrow()), SIGNED_FOR);
+        keys.get().signer().map(_ -> () -> keys.get().signer().orElseThrow()), SIGNING_DURATION);
   }
 }

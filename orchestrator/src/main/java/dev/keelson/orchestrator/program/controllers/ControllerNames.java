@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 final class ControllerNames {
   private static final Logger LOG = LoggerFactory.getLogger(ControllerNames.class);
 
-  private static final String ENDING = "-controller";
+  private static final String SUFFIX = "-controller";
 
   /** The names as {@link ControllerRoster} spells them. */
   private static final Set<String> NAMES = Set.of("bootstrap-signer", "certificatesigningrequest-approving",
@@ -28,11 +28,11 @@ final class ControllerNames {
       "rebalance");
 
   /** Controllers of Kubernetes whose work is done by the API server here, or is not implemented. */
-  private static final Set<String> ELSEWHERE = Set.of("cloud-node-lifecycle", "clusterrole-aggregation",
+  private static final Set<String> WITHOUT_CONTROLLER = Set.of("cloud-node-lifecycle", "clusterrole-aggregation",
       "legacy-serviceaccount-token-cleaner", "node-route", "selinux-warning", "storage-version-migrator",
       "storageversion-garbage-collector", "validatingadmissionpolicy-status");
 
-  private static final Map<String, String> OLDER = Map.ofEntries(
+  private static final Map<String, String> ALIASES = Map.ofEntries(
       Map.entry("attachdetach", "persistentvolume-attach-detach"),
       Map.entry("bootstrapsigner", "bootstrap-signer"),
       Map.entry("csrapproving", "certificatesigningrequest-approving"),
@@ -68,18 +68,18 @@ final class ControllerNames {
     for (var item : items) {
       boolean isExcluded = item.startsWith("-");
       var name = isExcluded ? item.substring(1) : item;
-      names.add((isExcluded ? "-" : "") + (name.equals("*") ? name : known(name)));
+      names.add((isExcluded ? "-" : "") + (name.equals("*") ? name : canonicalName(name)));
     }
     return names;
   }
 
-  private static String known(String name) {
-    var shorter = name.endsWith(ENDING) ? name.substring(0, name.length() - ENDING.length()) : name;
-    var usual = OLDER.getOrDefault(shorter, shorter);
-    if (!NAMES.contains(usual) && !ELSEWHERE.contains(usual)) {
+  private static String canonicalName(String name) {
+    var shorter = name.endsWith(SUFFIX) ? name.substring(0, name.length() - SUFFIX.length()) : name;
+    var canonical = ALIASES.getOrDefault(shorter, shorter);
+    if (!NAMES.contains(canonical) && !WITHOUT_CONTROLLER.contains(canonical)) {
       LOG.warn("--controllers: \"{}\" is not in the list of known controllers", name);
       return name;
     }
-    return usual;
+    return canonical;
   }
 }

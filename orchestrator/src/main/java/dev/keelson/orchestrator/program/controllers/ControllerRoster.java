@@ -13,7 +13,7 @@ import dev.keelson.orchestrator.controller.job.StrayPodController;
 import dev.keelson.orchestrator.controller.replica.ReplicaController;
 import dev.keelson.orchestrator.controller.replica.ReplicaKind;
 import dev.keelson.orchestrator.controller.stateful.StatefulSetController;
-import dev.keelson.orchestrator.controller.ttl.ExpiryController;
+import dev.keelson.orchestrator.controller.ttl.TtlAfterFinishedController;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -53,13 +53,13 @@ public final class ControllerRoster {
   }
 
   /** Returns the controllers that {@code --controllers} enables. */
-  public List<Entry> wanted() {
-    return Stream.of(all(), ClusterControllers.of(settings), added).flatMap(List::stream)
-        .filter(entry -> settings.wants(entry.name())).toList();
+  public List<Entry> enabled() {
+    return Stream.of(workloadControllers(), ClusterControllers.of(settings), added).flatMap(List::stream)
+        .filter(entry -> settings.isEnabled(entry.name())).toList();
   }
 
   /** In alphabetical order. */
-  private List<Entry> all() {
+  private List<Entry> workloadControllers() {
     return List.of(
         new Entry("cronjob", "cronjob-controller", CronJobController::new),
         new Entry("daemonset", "daemon-set-controller", "daemonset-controller", DaemonSetController::new),
@@ -75,6 +75,6 @@ public final class ControllerRoster {
         new Entry("replicationcontroller", "replication-controller",
             context -> new ReplicaController(ReplicaKind.REPLICATION_CONTROLLER, context)),
         new Entry("statefulset", "statefulset-controller", StatefulSetController::new),
-        new Entry("ttl-after-finished", "ttl-after-finished-controller", ExpiryController::new));
+        new Entry("ttl-after-finished", "ttl-after-finished-controller", TtlAfterFinishedController::new));
   }
 }

@@ -22,7 +22,7 @@ public record ControllerSettings(List<String> controllers, Optional<String> clus
     controllers = List.copyOf(controllers);
   }
 
-  boolean wants(String name) {
+  boolean isEnabled(String name) {
     if (controllers.contains("-" + name)) {
       return false;
     }

@@ -49,7 +49,7 @@ public final class Controllers {
 
   /** Takes part in the leader election; controllers run while this process leads. */
   public AutoCloseable elect(String identity, Takeover takeover) {
-    var candidate = new Candidate(LEASE, identity, ElectionTimes.USUAL, takeover);
+    var candidate = new Candidate(LEASE, identity, ElectionTimes.DEFAULT, takeover);
     return Election.start(accounts.program(), candidate, clock, () -> run(takeover));
   }
 
@@ -59,27 +59,27 @@ public final class Controllers {
   }
 
   private AutoCloseable run(Takeover takeover) {
-    var parts = new Closer();
+    var closer = new Closer();
     try {
-      start(parts, takeover);
-      return parts;
+      start(closer, takeover);
+      return closer;
     } catch (RuntimeException broken) {
       // The election retries soon, and would then run the controllers that have started a second time.
-      parts.close();
+      closer.close();
       throw broken;
     }
   }
 
-  private void start(Closer parts, Takeover takeover) {
-    var events = parts.add(EventWriter.start(takeover.guard(accounts.program()), clock));
-    for (var entry : roster.wanted()) {
+  private void start(Closer closer, Takeover takeover) {
+    var events = closer.add(EventWriter.start(takeover.guard(accounts.program()), clock));
+    for (var entry : roster.enabled()) {
       boolean itself = entry.account().equals(Entry.PROGRAM);
       var client = takeover.guard(itself ? accounts.program() : accounts.account(entry.account()));
       var source = new EventSource(entry.source(), "");
       // Each controller waits only for its own informers: another's may never sync, if a conversion webhook is gone.
-      var followed = parts.add(informers.open());
+      var followed = closer.add(informers.open());
       var context = new ControllerContext(client, followed, events.recorder(source), clock, random.split());
-      parts.add(ControlLoop.start(entry.make().apply(context), followed, clock, metrics));
+      closer.add(ControlLoop.start(entry.make().apply(context), followed, clock, metrics));
     }
   }
 }

@@ -11,8 +11,8 @@ public final class ControllersConfiguration {
   private ControllersConfiguration() {}
 
   public static ObjectNode of(ControllerSettings settings, boolean elects, boolean ownAccounts) {
-    var page = JsonNodeFactory.instance.objectNode();
-    var configuration = page.putObject("kubecontrollermanager.config.k8s.io");
+    var configz = JsonNodeFactory.instance.objectNode();
+    var configuration = configz.putObject("kubecontrollermanager.config.k8s.io");
     var generic = configuration.putObject("Generic");
     generic.set("LeaderElection", election(elects, Controllers.LEASE));
     settings.controllers().forEach(generic.putArray("Controllers")::add);
@@ -22,12 +22,12 @@ public final class ControllersConfiguration {
         .put("ClusterCIDR", settings.clusterCidr().orElse(""));
     configuration.putObject("CSRSigningController")
         .put("ClusterSigningDuration", GoDuration.format(settings.keys().signedFor()));
-    return page;
+    return configz;
   }
 
   /** Returns the leader election settings, as both the controllers and the scheduler show them. */
   public static ObjectNode election(boolean elects, ObjectKey lease) {
-    var times = ElectionTimes.USUAL;
+    var times = ElectionTimes.DEFAULT;
     return JsonNodeFactory.instance.objectNode().put("LeaderElect", elects)
         .put("LeaseDuration", GoDuration.format(times.lease()))
         .put("RenewDeadline", GoDuration.format(times.renewDeadline()))

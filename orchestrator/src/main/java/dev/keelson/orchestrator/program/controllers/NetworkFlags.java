@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.program.controllers;
 
 import dev.keelson.orchestrator.object.ClusterNetwork;
-import dev.keelson.orchestrator.value.OptionalPart;
+import dev.keelson.orchestrator.value.OptionalComponent;
 import java.util.List;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -24,16 +24,16 @@ final class NetworkFlags {
   boolean disableKubeProxy;
 
   @Option(names = "--disable", paramLabel = "PART", split = ",", converter = PartConverter.class,
-      description = "Built-in parts to turn off on all nodes, separated by commas: " + OptionalPart.CHOICES
+      description = "Built-in parts to turn off on all nodes, separated by commas: " + OptionalComponent.CHOICES
           + " (default: none).")
   List<String> disabled = List.of();
 
   ClusterNetwork settings() {
     return new ClusterNetwork(ModeConverter.parse(mode), !disableNetworkPolicy, !disableKubeProxy,
-        has(OptionalPart.DNS));
+        has(OptionalComponent.DNS));
   }
 
-  boolean has(OptionalPart part) {
+  boolean has(OptionalComponent part) {
     return !disabled.contains(part.text());
   }
 
@@ -41,8 +41,8 @@ final class NetworkFlags {
   static final class PartConverter implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
-      return text.isEmpty() ? text : OptionalPart.parse(text).orElseThrow(() -> new TypeConversionException(
-          "\"" + text + "\" cannot be disabled; use " + OptionalPart.CHOICES + ". Add-ons, such as an ingress, run"
+      return text.isEmpty() ? text : OptionalComponent.parse(text).orElseThrow(() -> new TypeConversionException(
+          "\"" + text + "\" cannot be disabled; use " + OptionalComponent.CHOICES + ". Add-ons, such as an ingress, run"
               + " only if they are enabled")).text();
     }
   }

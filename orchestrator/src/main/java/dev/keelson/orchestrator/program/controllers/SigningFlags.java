@@ -36,12 +36,12 @@ final class SigningFlags {
           + " cluster's CA for keelson server).")
   @Nullable Path rootAuthority;
 
-  ControllerKeys keys(ControllerKeys usual) throws IOException {
+  ControllerKeys keys(ControllerKeys defaults) throws IOException {
     return new ControllerKeys(
-        rootAuthority == null ? usual.rootAuthorities() : fixed(Certificates.read(rootAuthority)),
-        tokenKey == null ? usual.tokens() : Optional.of(fixed(TokenKeys.read(tokenKey))),
-        signer().map(SigningFlags::fixed).or(usual::signer),
-        signedFor == null ? usual.signedFor() : duration(signedFor));
+        rootAuthority == null ? defaults.rootAuthorities() : fixed(Certificates.read(rootAuthority)),
+        tokenKey == null ? defaults.tokens() : Optional.of(fixed(TokenKeys.read(tokenKey))),
+        signer().map(SigningFlags::fixed).or(defaults::signer),
+        signedFor == null ? defaults.signedFor() : duration(signedFor));
   }
 
   private static <T> Supplier<T> fixed(T value) {
@@ -49,8 +49,8 @@ final class SigningFlags {
   }
 
   private Optional<Identity> signer() throws IOException {
-    var certificate = named(signingCertificate);
-    var key = named(signingKey);
+    var certificate = nonEmpty(signingCertificate);
+    var key = nonEmpty(signingKey);
     if (certificate.isPresent() != key.isPresent()) {
       throw new IOException(
           "--cluster-signing-cert-file and --cluster-signing-key-file must be specified together");
@@ -60,12 +60,12 @@ final class SigningFlags {
   }
 
   /** Treats an empty path as unset: kubeadm passes both flags empty when the CA is external. */
-  private static Optional<Path> named(@Nullable Path file) {
+  private static Optional<Path> nonEmpty(@Nullable Path file) {
     return Optional.ofNullable(file).filter(path -> !path.toString().isEmpty());
   }
 
   private static Duration duration(String text) throws IOException {
-    return GoDuration.find(text).filter(Duration::isPositive).orElseThrow(() ->
+    return GoDuration.tryParse(text).filter(Duration::isPositive).orElseThrow(() ->
         new IOException("--cluster-signing-duration=" + text + " is not a positive duration, such as 8760h"));
   }
 }

@@ -26,21 +26,22 @@ final class MonitorAccess implements HttpHandler {
 
   private final ClientAuthentication authentication;
   private final AccessReviews reviews;
-  private final MonitorPages pages;
+  private final MonitorEndpoints endpoints;
   private final Executor threads;
 
-  MonitorAccess(ClientAuthentication authentication, AccessReviews reviews, MonitorPages pages, Executor threads) {
+  MonitorAccess(ClientAuthentication authentication, AccessReviews reviews, MonitorEndpoints endpoints,
+      Executor threads) {
     this.authentication = authentication;
     this.reviews = reviews;
-    this.pages = pages;
+    this.endpoints = endpoints;
     this.threads = threads;
   }
 
   /** Health endpoints need no authorization, because they must work while the API server is down. */
   @Override
   public void handle(HttpCall call) {
-    if (MonitorPages.isOpen(call.path())) {
-      pages.answer(call);
+    if (MonitorEndpoints.isPublic(call.path())) {
+      endpoints.serveAuthorized(call);
     } else {
       threads.execute(() -> serve(call));
     }
@@ -49,11 +50,11 @@ final class MonitorAccess implements HttpHandler {
   private void serve(HttpCall call) {
     try {
       check(call);
-      pages.answer(call);
+      endpoints.serveAuthorized(call);
     } catch (Refusal refused) {
       refuse(call, refused);
-    } catch (Unreachable alone) {
-      refuse(call, Refusals.internal("failed to check access with the API server: " + alone.getMessage()));
+    } catch (Unreachable unreachable) {
+      refuse(call, Refusals.internal("failed to check access with the API server: " + unreachable.getMessage()));
     } catch (RuntimeException | Error broken) {
       LOG.error("Failed to handle the request {} {}", call.method(), call.path(), broken);
       refuse(call, Refusals.internal(String.valueOf(broken.getMessage())));

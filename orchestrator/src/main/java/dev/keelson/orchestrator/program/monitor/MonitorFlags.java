@@ -84,28 +84,28 @@ public final class MonitorFlags {
   /**
    * Opens the configured ports.
    *
-   * @param usualPort the program's default HTTPS port
+   * @param defaultPort the program's default HTTPS port
    * @param client the client for token and access reviews
    */
-  public void open(int usualPort, MonitorPages pages, ApiClient client, InstantSource clock, RandomGenerator random,
-      Closer parts) throws IOException {
+  public void open(int defaultPort, MonitorEndpoints endpoints, ApiClient client, InstantSource clock,
+      RandomGenerator random, Closer closer) throws IOException {
     if (address != null) {
-      parts.add(serve(ListenAddress.plain(List.of(place(address))), pages::answerAnyone));
+      closer.add(serve(ListenAddress.plain(List.of(parseAddress(address))), endpoints::serveAnonymous));
     }
     if (securePort == null || securePort > 0) {
-      openSecure(securePort == null ? usualPort : securePort, pages, client, clock, random, parts);
+      openSecure(securePort == null ? defaultPort : securePort, endpoints, client, clock, random, closer);
     }
   }
 
-  private void openSecure(int port, MonitorPages pages, ApiClient client, InstantSource clock, RandomGenerator random,
-      Closer parts) throws IOException {
-    var place = securePlace(port);
+  private void openSecure(int port, MonitorEndpoints endpoints, ApiClient client, InstantSource clock,
+      RandomGenerator random, Closer closer) throws IOException {
+    var socketAddress = secureAddress(port);
     var identity = identity(clock);
     var tls = Tls.of(identity.key(), identity.chain(), List.of());
-    var opened = parts.add(new Closer());
-    var access = access(pages, client, clock, random, opened);
+    var opened = closer.add(new Closer());
+    var access = access(endpoints, client, clock, random, opened);
     try {
-      opened.add(serve(List.of(ListenAddress.secure(place, tls)), access));
+      opened.add(serve(List.of(ListenAddress.secure(socketAddress, tls)), access));
     } catch (IOException taken) {
       opened.close();
       if (securePort != null) {
@@ -116,40 +116,40 @@ public final class MonitorFlags {
     }
   }
 
-  private MonitorAccess access(MonitorPages pages, ApiClient client, InstantSource clock, RandomGenerator random,
-      Closer parts) throws IOException {
+  private MonitorAccess access(MonitorEndpoints endpoints, ApiClient client, InstantSource clock,
+      RandomGenerator random, Closer closer) throws IOException {
     var threads = Threads.executor("monitor");
-    parts.add(threads::shutdownNow);
-    var users = users(client, clock, random, parts);
+    closer.add(threads::shutdownNow);
+    var users = users(client, clock, random, closer);
     return new MonitorAccess(
-        new ClientAuthentication(users, client(authenticationKubeconfig, client, parts), clock),
-        new AccessReviews(client(authorizationKubeconfig, client, parts), clock), pages, threads);
+        new ClientAuthentication(users, client(authenticationKubeconfig, client, closer), clock),
+        new AccessReviews(client(authorizationKubeconfig, client, closer), clock), endpoints, threads);
   }
 
   private Supplier<ClientCertificates> users(ApiClient client, InstantSource clock, RandomGenerator random,
-      Closer parts) throws IOException {
+      Closer closer) throws IOException {
     if (clientAuthorities == null) {
-      return parts.add(UserCertificates.follow(client, clock, random));
+      return closer.add(PublishedClientCas.follow(client, clock, random));
     }
     var users = new ClientCertificates(Certificates.read(clientAuthorities), clock);
     return () -> users;
   }
 
-  private static ApiClient client(@Nullable Path kubeconfig, ApiClient usual, Closer parts) throws IOException {
-    return kubeconfig == null ? usual : new RestClient(parts.add(ServerRing.read(List.of(kubeconfig), "keelson")));
+  private static ApiClient client(@Nullable Path kubeconfig, ApiClient fallback, Closer closer) throws IOException {
+    return kubeconfig == null ? fallback : new RestClient(closer.add(ServerRing.read(List.of(kubeconfig), "keelson")));
   }
 
-  private InetSocketAddress securePlace(int port) throws IOException {
+  private InetSocketAddress secureAddress(int port) throws IOException {
     try {
       return new InetSocketAddress(InetAddress.ofLiteral(bindAddress), port);
-    } catch (IllegalArgumentException wrong) {
+    } catch (IllegalArgumentException invalid) {
       throw new IOException("--bind-address=" + bindAddress + " with port " + port + " is not a valid IP address and"
-          + " port, such as 127.0.0.1 and 10257", wrong);
+          + " port, such as 127.0.0.1 and 10257", invalid);
     }
   }
 
-  private static HttpServer serve(List<ListenAddress> places, HttpHandler handler) throws IOException {
-    return HttpServer.open(places, List.of(), handler, HttpServerLimits.DEFAULT, CallMetrics.NONE, Runnable::run);
+  private static HttpServer serve(List<ListenAddress> addresses, HttpHandler handler) throws IOException {
+    return HttpServer.open(addresses, List.of(), handler, HttpServerLimits.DEFAULT, CallMetrics.NONE, Runnable::run);
   }
 
   /** Returns the configured serving certificate, or else a self-signed one, as Kubernetes' programs do. */
@@ -162,10 +162,10 @@ public final class MonitorFlags {
     }
     var host = HostName.read();
     var names = ServingNames.ofMember(List.of(host, bindAddress));
-    return NodeCredentials.serving(new Issuer(clock, new SecureRandom()), host, names, PkiLimits.LIFETIME);
+    return NodeCredentials.selfSigned(new Issuer(clock, new SecureRandom()), host, names, PkiLimits.LIFETIME);
   }
 
-  private static InetSocketAddress place(String address) throws IOException {
+  private static InetSocketAddress parseAddress(String address) throws IOException {
     try {
       var uri = URI.create("http://" + address);
       if (uri.getHost() != null && uri.getPort() >= 0 && uri.getPath().isEmpty()) {

@@ -4,7 +4,7 @@ import dev.keelson.api.etcd.browse.Responder;
 import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.status.Refusals;
-import dev.keelson.serving.http.AnswerStream;
+import dev.keelson.serving.http.ResponseStream;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
@@ -27,7 +27,7 @@ final class PendingResponse implements Responder {
   }
 
   @Override
-  public AnswerStream begin(int status, String contentType) {
+  public ResponseStream begin(int status, String contentType) {
     try {
       return call.begin(status, contentType);
     } catch (IllegalStateException _) { // the request has timed out
@@ -48,15 +48,15 @@ final class PendingResponse implements Responder {
   }
 
   /** Makes the member end its watch or close its cursor. */
-  private static final class Disconnected implements AnswerStream {
+  private static final class Disconnected implements ResponseStream {
     @Override
-    public void write(byte[] piece, Runnable sent) {}
+    public void write(byte[] chunk, Runnable sent) {}
 
     @Override
     public void end() {}
 
     @Override
-    public void breakOff() {}
+    public void abort() {}
 
     @Override
     public void onDisconnect(Runnable disconnected) {

@@ -40,7 +40,7 @@ final class ControllerNamesTest {
     var roster = new ControllerRoster(new ControllerSettings(List.of("*"), Optional.of("10.244.0.0/16"), "",
         Optional.of(AddressPool.parse(List.of("10.9.0.0/30"))), ClusterNetwork.DEFAULT,
         ControllerKeys.of(() -> keys), true));
-    var names = roster.wanted().stream().map(ControllerRoster.Entry::name).toList();
+    var names = roster.enabled().stream().map(ControllerRoster.Entry::name).toList();
     assertEquals(names, ControllerNames.read(names));
   }
 }

@@ -251,12 +251,12 @@ public final class RatisInternals implements DirectLog {
 
   @Override
   public void afterFlush(BooleanSupplier handler) {
-    Runnable usual = (Runnable) Name.AFTER_FLUSH.get(worker);
+    Runnable original = (Runnable) Name.AFTER_FLUSH.get(worker);
     Object writes = Name.WRITE_TASKS.get(worker);
     Name.AFTER_FLUSH.set(worker, (Runnable) () -> { // also runs after a truncation
       forgetTruncated(writes);
       if (!handler.getAsBoolean()) {
-        usual.run();
+        original.run();
       }
     });
   }

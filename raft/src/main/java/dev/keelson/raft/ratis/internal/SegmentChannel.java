@@ -46,10 +46,10 @@ final class SegmentChannel extends FileChannel {
    * the size in which it was written, and examines a whole unit for every write.
    */
   private void preallocate(int entryBytes) throws IOException {
-    int piece = Math.clamp(Integer.highestOneBit(entryBytes), PAGE_BYTES, ZEROS.capacity());
+    int chunkBytes = Math.clamp(Integer.highestOneBit(entryBytes), PAGE_BYTES, ZEROS.capacity());
     long end = Math.ceilDiv(position + entryBytes, PREALLOCATED_BYTES) * PREALLOCATED_BYTES;
     while (allocated < end) {
-      allocated += file.write(ZEROS.slice(0, piece - (int) (allocated % piece)), allocated);
+      allocated += file.write(ZEROS.slice(0, chunkBytes - (int) (allocated % chunkBytes)), allocated);
     }
   }
 

@@ -18,14 +18,14 @@ final class AppendConfirmations {
    * Delays the response to an append until its entries are on disk. Entries are written in order, so an append that
    * Ratis confirms at once only has to wait for the last append that was still being written.
    */
-  CompletableFuture<AppendEntriesReplyProto> onDisk(CompletableFuture<AppendEntriesReplyProto> answer) {
-    if (!answer.isDone()) {
-      writing = answer;
-      return answer;
+  CompletableFuture<AppendEntriesReplyProto> afterFsync(CompletableFuture<AppendEntriesReplyProto> response) {
+    if (!response.isDone()) {
+      writing = response;
+      return response;
     }
     CompletableFuture<AppendEntriesReplyProto> before = writing;
-    return answer.thenCompose(reply ->
-        reply.getResult() == AppendResult.SUCCESS ? before.thenApply(_ -> reply) : answer);
+    return response.thenCompose(reply ->
+        reply.getResult() == AppendResult.SUCCESS ? before.thenApply(_ -> reply) : response);
   }
 
   /**
@@ -34,10 +34,10 @@ final class AppendConfirmations {
    *
    * @param term this member's term after the entries were added to its log
    */
-  static CompletableFuture<AppendEntriesReplyProto> inTerm(
-      CompletableFuture<AppendEntriesReplyProto> answer, long leaderTerm, long term) {
-    return term <= leaderTerm ? answer
-        : answer.thenApply(reply -> reply.toBuilder().setResult(AppendResult.NOT_LEADER).setTerm(term).build());
+  static CompletableFuture<AppendEntriesReplyProto> rejectIfOvertaken(
+      CompletableFuture<AppendEntriesReplyProto> response, long leaderTerm, long term) {
+    return term <= leaderTerm ? response
+        : response.thenApply(reply -> reply.toBuilder().setResult(AppendResult.NOT_LEADER).setTerm(term).build());
   }
 
   /**
@@ -46,7 +46,7 @@ final class AppendConfirmations {
    *
    * @param committed how far this member has committed, which is on its disk
    */
-  static AppendEntriesReplyProto withCommit(AppendEntriesReplyProto reply, long committed) {
+  static AppendEntriesReplyProto capCommit(AppendEntriesReplyProto reply, long committed) {
     return reply.getFollowerCommit() <= committed ? reply : reply.toBuilder().setFollowerCommit(committed).build();
   }
 }

@@ -57,7 +57,7 @@ public final class Appenders implements Heartbeats {
   private final AtomicLong reviewed = new AtomicLong(-1);
   private final AtomicBoolean listening = new AtomicBoolean();
   private final AtomicReference<RaftServer.@Nullable Division> division = new AtomicReference<>();
-  private final AtomicReference<Answers> answers = new AtomicReference<>((_, _, _, _) -> {});
+  private final AtomicReference<ResponseListener> responseListener = new AtomicReference<>((_, _, _, _) -> {});
 
   public Appenders(AppendTraffic traffic, Loop loop, Time time, FaultHandler faults, Consumer<Failpoint> failpoints) {
     this.traffic = traffic;
@@ -70,25 +70,25 @@ public final class Appenders implements Heartbeats {
 
   /** Is notified when a follower has answered a request in the leader's term. */
   @FunctionalInterface
-  public interface Answers {
-    void answered(long memberId, Object connection, long number, long term);
+  public interface ResponseListener {
+    void responded(long memberId, Object connection, long number, long term);
   }
 
-  public void report(Answers to) {
-    answers.set(to);
+  public void setResponseListener(ResponseListener to) {
+    responseListener.set(to);
   }
 
   LogAppender add(RaftServer.Division of, LeaderState state, FollowerInfo follower, Link link) {
     division.set(of);
     PeerAppender appender = new PeerAppender(of, state, follower, link, this);
-    traffic.begin(MemberIds.of(follower.getId()));
+    traffic.addFollower(MemberIds.of(follower.getId()));
     current.put(follower.getId(), appender);
     return appender;
   }
 
   @Override
-  public List<Beat> beats() {
-    List<Beat> beats = new ArrayList<>();
+  public List<Target> targets() {
+    List<Target> beats = new ArrayList<>();
     current.forEach((peer, appender) -> {
       if (appender.isRunning()) {
         beats.add(new AppenderBeat(MemberIds.of(peer), appender, appender.getCallId()));
@@ -111,11 +111,11 @@ public final class Appenders implements Heartbeats {
   }
 
   @Override
-  public void listen(boolean on) {
+  public void reportResponses(boolean on) {
     listening.set(on);
   }
 
-  public void lead(RaftServer.Division of) {
+  public void setDivision(RaftServer.Division of) {
     division.set(of);
   }
 
@@ -164,23 +164,23 @@ public final class Appenders implements Heartbeats {
   }
 
   /** Returns the given followers that have responded recently. */
-  public Set<Long> answered(Set<Long> of, Duration lately) {
-    return answering(of, lately).map(appender -> MemberIds.of(appender.getFollowerId())).collect(Collectors.toSet());
+  public Set<Long> responded(Set<Long> of, Duration window) {
+    return responding(of, window).map(appender -> MemberIds.of(appender.getFollowerId())).collect(Collectors.toSet());
   }
 
   /** Returns the match indexes of the given followers that have responded recently. */
-  public LongStream reached(Set<Long> of, Duration lately) {
-    return answering(of, lately).mapToLong(appender -> appender.getFollower().getMatchIndex());
+  public LongStream matchIndexes(Set<Long> of, Duration window) {
+    return responding(of, window).mapToLong(appender -> appender.getFollower().getMatchIndex());
   }
 
-  private Stream<PeerAppender> answering(Set<Long> of, Duration lately) {
+  private Stream<PeerAppender> responding(Set<Long> of, Duration window) {
     return current.values().stream()
         .filter(appender -> of.contains(MemberIds.of(appender.getFollowerId())))
-        .filter(appender -> appender.hasAnswered(lately));
+        .filter(appender -> appender.hasResponded(window));
   }
 
   /** Runs {@code task} on the replica's loop, after its current work. */
-  void soon(Runnable task) {
+  void post(Runnable task) {
     loop.post(task);
   }
 
@@ -191,9 +191,9 @@ public final class Appenders implements Heartbeats {
   }
 
   /** Returns the lowest index that a reachable follower lacks. */
-  public long needed() {
+  public long firstNeededIndex() {
     return current.values().stream()
-        .filter(appender -> appender.hasAnswered(PeerAppender.ANSWER_MAX))
+        .filter(appender -> appender.hasResponded(PeerAppender.HEARTBEAT_TIMEOUT))
         .mapToLong(appender -> appender.getFollower().getMatchIndex() + 1)
         .min().orElse(Long.MAX_VALUE);
   }
@@ -211,7 +211,7 @@ public final class Appenders implements Heartbeats {
    * long as this member leads, so another member must lead. Other failures are temporary, such as a log that has just
    * been purged.
    */
-  void unreadable(RaftLogIOException failure) {
+  void onReadFailure(RaftLogIOException failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof ChecksumException) {
         faults.fault("the log is damaged", failure);
@@ -233,11 +233,11 @@ public final class Appenders implements Heartbeats {
 
   void replyReceived(PeerAppender appender, AppendEntriesReplyProto reply) {
     AppendResult result = reply.getResult();
-    traffic.answered(
+    traffic.responded(
         MemberIds.of(appender.getFollowerId()), reply.getServerReply().getCallId(), result == AppendResult.SUCCESS);
     // Both mean that the follower recognizes this leader in this term.
     if (listening.get() && (result == AppendResult.SUCCESS || result == AppendResult.INCONSISTENCY)) {
-      answers.get().answered(
+      responseListener.get().responded(
           MemberIds.of(appender.getFollowerId()), appender, reply.getServerReply().getCallId(), reply.getTerm());
     }
     if (result == AppendResult.SUCCESS) {
@@ -249,7 +249,7 @@ public final class Appenders implements Heartbeats {
     long committed = division().getRaftLog().getLastCommittedIndex();
     reviewed.set(committed);
     for (PeerAppender appender : current.values()) {
-      appender.commitNotices().review(committed, appender.getFollower().getMatchIndex());
+      appender.commitNotices().update(committed, appender.getFollower().getMatchIndex());
     }
   }
 
@@ -274,7 +274,7 @@ public final class Appenders implements Heartbeats {
     return known;
   }
 
-  private record AppenderBeat(long memberId, PeerAppender appender, long mark) implements Beat {
+  private record AppenderBeat(long memberId, PeerAppender appender, long mark) implements Target {
     @Override
     public Object connection() {
       return appender;
@@ -282,7 +282,7 @@ public final class Appenders implements Heartbeats {
 
     @Override
     public void send() {
-      appender.beat();
+      appender.sendHeartbeat();
     }
   }
 }

@@ -51,7 +51,7 @@ public final class ApplyBacklog {
     if (space.isDone() && isFull()) {
       space = new CompletableFuture<>();
       awaited.set(true);
-      review(); // the applied index may have advanced before the flag was set
+      recheck(); // the applied index may have advanced before the flag was set
     }
     return space;
   }
@@ -59,11 +59,11 @@ public final class ApplyBacklog {
   /** Rechecks a full backlog after the applied index has advanced. */
   public void advanced() {
     if (awaited.get()) {
-      loop.post(this::review);
+      loop.post(this::recheck);
     }
   }
 
-  private void review() {
+  private void recheck() {
     if (!isFull()) {
       awaited.set(false);
       space.complete(null);

@@ -14,7 +14,7 @@ public final class AsideGate {
     closed = aside;
   }
 
-  void pass() throws IOException {
+  void requireOpen() throws IOException {
     if (closed) {
       throw new IOException(REFUSAL);
     }

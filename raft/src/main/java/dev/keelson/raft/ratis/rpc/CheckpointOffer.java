@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class CheckpointOffer {
   private static final Logger LOG = LoggerFactory.getLogger(CheckpointOffer.class);
 
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
 
   private final PeerAppender appender;
   private final Link link;
@@ -32,20 +32,20 @@ final class CheckpointOffer {
   }
 
   /** @param first the first entry that the log still has */
-  void make(TermIndex first) throws InterruptedException {
+  void send(TermIndex first) throws InterruptedException {
     InstallSnapshotRequestProto request = appender.newInstallSnapshotNotificationRequest(first);
     appender.getFollower().updateLastRpcSendTime(false);
     try {
-      byte[] answer = link.call(Method.ANNOUNCE_CHECKPOINT, RaftMessages.payload(request), ANSWER_MAX)
-          .get(2 * ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS);
+      byte[] response = link.call(Method.ANNOUNCE_CHECKPOINT, RaftMessages.payload(request), RESPONSE_TIMEOUT)
+          .get(2 * RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       appender.getFollower().updateLastRpcResponseTime();
-      answered(RaftMessages.parse(InstallSnapshotReplyProto.parser(), answer));
+      onReply(RaftMessages.parse(InstallSnapshotReplyProto.parser(), response));
     } catch (ExecutionException | TimeoutException | InvalidProtocolBufferException refused) {
       LOG.info("{}: failed to offer a checkpoint to the follower: {}", appender, refused.toString());
     }
   }
 
-  private void answered(InstallSnapshotReplyProto reply) {
+  private void onReply(InstallSnapshotReplyProto reply) {
     FollowerInfo follower = appender.getFollower();
     switch (reply.getResult()) {
       case SUCCESS, SNAPSHOT_UNAVAILABLE -> follower.setAttemptedToInstallSnapshot();

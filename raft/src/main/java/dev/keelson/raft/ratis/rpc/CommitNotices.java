@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a follower gets a commit notice: a heartbeat with the commit index that needs no response. If one is
- * lost, the next regular heartbeat repeats it. Only the replica's loop calls it, except for {@link #carried}.
+ * lost, the next regular heartbeat repeats it. Only the replica's loop calls it, except for {@link #markDelivered}.
  *
  * <p>While entries follow each other closely, and neither a request nor a watcher waits at the follower, the next entry
  * carries the index instead. If none comes, the notice is sent after {@link #DELAY}.
@@ -35,12 +35,12 @@ final class CommitNotices {
   }
 
   /** Records that a request has already given the follower this commit index. */
-  void carried(long index) {
+  void markDelivered(long index) {
     known.accumulateAndGet(index, Math::max);
   }
 
   /** Sends or schedules a notice if the follower has all committed entries. Called when either index may advance. */
-  void review(long commitIndex, long matchIndex) {
+  void update(long commitIndex, long matchIndex) {
     if (commitIndex > committed) {
       committed = commitIndex;
       committedNanos = time.monotonicNanos();

@@ -18,7 +18,7 @@ record DurableVotes(Directory directory) {
   /** Another member, or this one's Ratis. */
   @FunctionalInterface
   interface Voter {
-    RequestVoteReplyProto ask(RequestVoteRequestProto request) throws IOException;
+    RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException;
   }
 
   /** Requests another member's vote, after syncing the candidate's vote for itself. */
@@ -26,12 +26,12 @@ record DurableVotes(Directory directory) {
     if (!request.getPreVote()) {
       directory.force();
     }
-    return other.ask(request);
+    return other.requestVote(request);
   }
 
   /** Answers a candidate. */
-  RequestVoteReplyProto answer(RequestVoteRequestProto request, Voter self) throws IOException {
-    RequestVoteReplyProto reply = self.ask(request);
+  RequestVoteReplyProto respond(RequestVoteRequestProto request, Voter self) throws IOException {
+    RequestVoteReplyProto reply = self.requestVote(request);
     if (!request.getPreVote() && reply.getServerReply().getSuccess()) {
       directory.force();
     }

@@ -43,7 +43,7 @@ final class ElectionGate {
    * Marks a responding follower as caught up if it is in the leader's configuration. Otherwise Ratis treats a learner
    * as new forever, and stops its appends too when adding another member times out.
    */
-  static void settle(RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
+  static void markCaughtUpIfMember(RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
     if (state.isFollowerBootstrapping(follower)
         && leader.getRaftConf().getPeer(follower.getId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER) != null) {
       synchronized (leader) { // Ratis holds this lock while it counts the new members

@@ -30,7 +30,7 @@ public final class LeaderAppends implements LeaderLog {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderAppends.class);
   private static final Appending REFUSED = new Appending(false, CompletableFuture.completedFuture(null));
   /** The result for a dropped entry. It counts as appended, so its proposals are not sent again in this term. */
-  private static final Appending GIVEN_UP = new Appending(true, CompletableFuture.completedFuture(null));
+  private static final Appending DROPPED = new Appending(true, CompletableFuture.completedFuture(null));
 
   private final LeaderCommits commits;
   private final BiConsumer<LogEntryProto, TermIndex> send;
@@ -68,7 +68,7 @@ public final class LeaderAppends implements LeaderLog {
       return now == null ? REFUSED : append(now, term, commands);
     } catch (IllegalStateException closing) {
       LOG.debug("failed to append an entry", closing); // Ratis closes its log without taking its lock
-      return GIVEN_UP;
+      return DROPPED;
     }
   }
 
@@ -85,7 +85,7 @@ public final class LeaderAppends implements LeaderLog {
       entry = entry(term, previous.getIndex() + 1, commands);
       if (entry.getSerializedSize() > now.entryBytesMax) { // only members of the first release forward so much
         LOG.warn("dropped an entry of {} bytes; the limit is {}", entry.getSerializedSize(), now.entryBytesMax);
-        return GIVEN_UP;
+        return DROPPED;
       }
       unapplied.add(new Unapplied(entry.getIndex(), settled));
       CompletableFuture<Long> _ = ratis.log().appendEntry(entry); // the state machine is notified of a failure
@@ -109,7 +109,7 @@ public final class LeaderAppends implements LeaderLog {
   }
 
   /** Refuses entries until a transfer of leadership has ended, so that the successor can catch up. */
-  public <T> CompletableFuture<T> during(Supplier<CompletableFuture<T>> transfer) {
+  public <T> CompletableFuture<T> pauseDuring(Supplier<CompletableFuture<T>> transfer) {
     transfers.incrementAndGet();
     Started now = started.get();
     if (now != null) {

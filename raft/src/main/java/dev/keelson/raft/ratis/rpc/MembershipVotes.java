@@ -33,7 +33,7 @@ final class MembershipVotes {
   private MembershipVotes() {}
 
   /** Grants the votes that Ratis would refuse only because of its configuration, and leaves all others to Ratis. */
-  static RequestVoteReplyProto answer(RaftServer server, RequestVoteRequestProto request) throws IOException {
+  static RequestVoteReplyProto respond(RaftServer server, RequestVoteRequestProto request) throws IOException {
     RaftRpcRequestProto head = request.getServerRequest();
     RaftServer.Division self = server.getDivision(ProtoUtils.toRaftGroupId(head.getRaftGroupId()));
     RaftPeerId candidate = RaftPeerId.valueOf(head.getRequestorId());
@@ -68,7 +68,7 @@ final class MembershipVotes {
       return false;
     }
     if (request.getPreVote()) {
-      return !hearsOtherLeader(self, candidate);
+      return !hasOtherLeader(self, candidate);
     }
     boolean granted = RatisInternals.vote(self, request.getCandidateTerm(), candidate);
     if (granted) {
@@ -79,7 +79,7 @@ final class MembershipVotes {
   }
 
   /** Ratis does not record the time of the last heartbeat while it is starting. */
-  private static boolean hearsOtherLeader(RaftServer.Division self, RaftPeerId candidate) {
+  private static boolean hasOtherLeader(RaftServer.Division self, RaftPeerId candidate) {
     DivisionInfo info = self.getInfo();
     return info.getLifeCycleState() == LifeCycle.State.RUNNING && !info.isCandidate()
         && !Objects.requireNonNullElse(info.getLeaderId(), candidate).equals(candidate)

@@ -23,7 +23,7 @@ public final class OldCopyCheck {
   /**
    * Whether the log or state, which ends at {@code last}, has all that this member ever committed. If not, it exits.
    */
-  boolean isWhole(AppendEntriesRequestProto heartbeat, long last) {
+  boolean hasAllCommitted(AppendEntriesRequestProto heartbeat, long last) {
     long had = Math.max(last, 0); // 0 also stands for a member of which nothing is known
     for (CommitInfoProto known : heartbeat.getCommitInfosList()) {
       if (known.getCommitIndex() > had && MemberIds.of(RaftPeerId.valueOf(known.getServer().getId())) == selfId) {

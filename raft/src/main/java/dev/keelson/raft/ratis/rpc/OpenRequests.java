@@ -9,11 +9,11 @@ final class OpenRequests {
   private static final int APPENDS_MAX = 8;
 
   /** The most unanswered heartbeats. */
-  private static final int BEATS_MAX = 64;
+  private static final int HEARTBEATS_MAX = 64;
 
   private final Map<Long, OpenRequest> open = new HashMap<>();
   private int appends;
-  private boolean answered;
+  private boolean responded;
 
   /** Returns the number of open requests with entries. */
   int appends() {
@@ -21,17 +21,17 @@ final class OpenRequests {
   }
 
   /** Until the follower has answered once, one request at a time finds out where its log ends. */
-  boolean takesEntries() {
-    return appends < (answered ? APPENDS_MAX : 1);
+  boolean canSendEntries() {
+    return appends < (responded ? APPENDS_MAX : 1);
   }
 
   /** Whether the follower has answered since the connection last broke. */
-  boolean isAnswering() {
-    return answered;
+  boolean isResponding() {
+    return responded;
   }
 
-  boolean takesHeartbeat() {
-    return open.size() - appends < BEATS_MAX;
+  boolean canSendHeartbeat() {
+    return open.size() - appends < HEARTBEATS_MAX;
   }
 
   boolean has(OpenRequest request) {
@@ -45,8 +45,8 @@ final class OpenRequests {
     }
   }
 
-  void answered(OpenRequest request) {
-    answered = true;
+  void complete(OpenRequest request) {
+    responded = true;
     if (open.remove(request.call()) != null && request.hasEntries()) {
       appends--;
     }
@@ -59,10 +59,10 @@ final class OpenRequests {
   }
 
   /** Forgets all open requests, and returns the first entry that may not have arrived, if there is any. */
-  OptionalLong lost() {
+  OptionalLong clearAfterDisconnect() {
     OptionalLong first = open.values().stream().flatMapToLong(request -> request.firstIndex().stream()).min();
     forget();
-    answered = false;
+    responded = false;
     return first;
   }
 }

@@ -27,9 +27,9 @@ public final class OverlappingAppends {
     }
     // Ratis refuses entries that it has committed. The leader's next request brings the commit index.
     var uncommitting = request.toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build();
-    var answer = self.getRaftServer().appendEntriesAsync(uncommitting);
+    var response = self.getRaftServer().appendEntriesAsync(uncommitting);
     restoreConfigurations(self, uncommitting);
-    return answer;
+    return response;
   }
 
   private static void restoreConfigurations(RaftServer.Division self, AppendEntriesRequestProto request)

@@ -43,15 +43,15 @@ final class PeerAppender extends LogAppenderBase {
   private static final int ENTRIES_NEW_MAX = 2 * Limits.ENTRIES_IN_FLIGHT_MAX;
 
   /** The timeout of a heartbeat, after which the connection is replaced. */
-  static final Duration ANSWER_MAX = Duration.ofSeconds(3);
+  static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(3);
 
   /** The timeout of an append. It is long, because the follower waits for its disk and for free memory. */
-  private static final Duration CONFIRMATION_MAX = Duration.ofSeconds(30);
+  private static final Duration APPEND_TIMEOUT = Duration.ofSeconds(30);
 
   /** The delay before retrying a follower that is unreachable or is fetching a checkpoint. */
   private static final long PAUSE_MILLIS = 100;
   /** How old the follower's knowledge of the other members' commit indexes may be, for {@link OldCopyCheck}. */
-  private static final long COMPLETE_EVERY_MILLIS = 1_000;
+  private static final long FULL_REQUEST_MILLIS = 1_000;
 
   private final long term;
   private final Link link;
@@ -63,7 +63,7 @@ final class PeerAppender extends LogAppenderBase {
 
   // The appender's lock guards these three.
   private final OpenRequests open = new OpenRequests();
-  private Timestamp lastComplete = Timestamp.currentTime();
+  private Timestamp lastFullRequest = Timestamp.currentTime();
   private long nextCall = 1;
 
   /** Ratis' thread sets this while it offers a checkpoint, and during the pause that follows. */
@@ -84,7 +84,7 @@ final class PeerAppender extends LogAppenderBase {
     this.appenders = appenders;
     offer = new CheckpointOffer(this, link);
     commitNotices = appenders.commitNotices(this::sendCommit);
-    entryReader = new EntryReader(getRaftLog(), appenders::unreadable);
+    entryReader = new EntryReader(getRaftLog(), appenders::onReadFailure);
   }
 
   @Override
@@ -113,10 +113,10 @@ final class PeerAppender extends LogAppenderBase {
         TermIndex first = checkpointNeededBefore();
         if (first != null) {
           offering = true;
-          offer.make(first);
+          offer.send(first);
         }
-        boolean beatOnly = first != null || !takesEntries();
-        pause = (!append(beatOnly) && !beatOnly) || first != null;
+        boolean heartbeatOnly = first != null || !canSendEntries();
+        pause = (!append(heartbeatOnly) && !heartbeatOnly) || first != null;
       }
       getLeaderState().checkHealth(getFollower());
       await(pause);
@@ -153,7 +153,7 @@ final class PeerAppender extends LogAppenderBase {
     }
     boolean entries = !aside && hasAppendEntries();
     if (entries && isNearEnd()) {
-      appenders.soon(this::sendNew);
+      appenders.post(this::sendNew);
     } else if (entries || getHeartbeatWaitTimeMs() <= 0) {
       super.notifyLogAppender();
     } // otherwise it was a commit, which {@link Appenders#committed} handles
@@ -171,10 +171,10 @@ final class PeerAppender extends LogAppenderBase {
   }
 
   private synchronized boolean sendNext(LogEntryProto entry, TermIndex previous) {
-    if (getFollower().getNextIndex() != entry.getIndex() || !takesEntries() || !link.isUsable() || !mayBeBrief()) {
+    if (getFollower().getNextIndex() != entry.getIndex() || !canSendEntries() || !link.isUsable() || !mayBeBrief()) {
       return false;
     }
-    AppendEntriesRequestProto request = brief(List.of(entry), previous, nextCall++);
+    AppendEntriesRequestProto request = briefRequest(List.of(entry), previous, nextCall++);
     if (request != null) {
       send(request);
     }
@@ -189,7 +189,7 @@ final class PeerAppender extends LogAppenderBase {
   private void sendNew() {
     boolean sent = true;
     try {
-      while (sent && isRunning() && hasAppendEntries() && takesEntries()) {
+      while (sent && isRunning() && hasAppendEntries() && canSendEntries()) {
         sent = isNearEnd() && !awaitsFirstCheckpoint() && link.isUsable() && append(false);
       }
     } catch (RaftLogIOException | RuntimeException unreadable) {
@@ -218,8 +218,8 @@ final class PeerAppender extends LogAppenderBase {
    *
    * <p>An open connection proves little, because the kernel accepts it for a process that is frozen.
    */
-  boolean hasAnswered(Duration lately) {
-    return isRunning() && getFollower().getLastRpcResponseTime().elapsedTimeMs() < lately.toMillis();
+  boolean hasResponded(Duration window) {
+    return isRunning() && getFollower().getLastRpcResponseTime().elapsedTimeMs() < window.toMillis();
   }
 
   boolean isAside() {
@@ -227,7 +227,7 @@ final class PeerAppender extends LogAppenderBase {
   }
 
   /** Sends a heartbeat at once. Thread-safe. */
-  void beat() {
+  void sendHeartbeat() {
     if (aside || !isRunning() || !link.isUsable()) {
       return;
     }
@@ -243,7 +243,7 @@ final class PeerAppender extends LogAppenderBase {
   }
 
   private synchronized void confirmLeadership() throws RaftLogIOException {
-    AppendEntriesRequestProto request = open.takesHeartbeat() ? nextHeartbeat() : null;
+    AppendEntriesRequestProto request = open.canSendHeartbeat() ? nextHeartbeat() : null;
     if (request != null) {
       send(request);
     }
@@ -263,15 +263,16 @@ final class PeerAppender extends LogAppenderBase {
     }
   }
 
-  /** Builds an additional heartbeat, which can be {@link #brief}, unlike a regular one. */
+  /** Builds an additional heartbeat, which can be {@link #briefRequest}, unlike a regular one. */
   private synchronized @Nullable AppendEntriesRequestProto nextHeartbeat() throws RaftLogIOException {
     TermIndex confirmed = mayBeBrief() ? getRaftLog().getTermIndex(getFollower().getMatchIndex()) : null;
-    return confirmed == null ? newAppendEntriesRequest(nextCall++, true) : brief(List.of(), confirmed, nextCall++);
+    return confirmed == null ? newAppendEntriesRequest(nextCall++, true)
+        : briefRequest(List.of(), confirmed, nextCall++);
   }
 
   /** The caller holds the lock. */
   private boolean mayBeBrief() {
-    return open.isAnswering() && lastComplete.elapsedTimeMs() < COMPLETE_EVERY_MILLIS
+    return open.isResponding() && lastFullRequest.elapsedTimeMs() < FULL_REQUEST_MILLIS
         && !getLeaderState().isFollowerBootstrapping(getFollower());
   }
 
@@ -279,7 +280,7 @@ final class PeerAppender extends LogAppenderBase {
    * Builds a request without the commit indexes of all members. Returns null if the term has ended: what was read from
    * the log may then be another leader's.
    */
-  private @Nullable AppendEntriesRequestProto brief(List<LogEntryProto> entries, TermIndex previous, long call) {
+  private @Nullable AppendEntriesRequestProto briefRequest(List<LogEntryProto> entries, TermIndex previous, long call) {
     AppendEntriesRequestProto request = AppendEntriesRequestProto.newBuilder()
         .setServerRequest(head.toBuilder().setCallId(call))
         .setLeaderTerm(term)
@@ -321,7 +322,7 @@ final class PeerAppender extends LogAppenderBase {
     if (entries.isEmpty()) {
       return null;
     }
-    return previous != null && mayBeBrief() ? brief(entries, previous, call)
+    return previous != null && mayBeBrief() ? briefRequest(entries, previous, call)
         : getLeaderState().newAppendEntriesRequestProto(getFollower(), entries, previous, call);
   }
 
@@ -329,7 +330,7 @@ final class PeerAppender extends LogAppenderBase {
     long wait = getHeartbeatWaitTimeMs();
     if (pause) {
       wait = Math.clamp(wait, PAUSE_MILLIS / 2, PAUSE_MILLIS);
-    } else if (hasAppendEntries() && takesEntries()) {
+    } else if (hasAppendEntries() && canSendEntries()) {
       wait = 0;
     }
     if (wait > 0) {
@@ -337,12 +338,12 @@ final class PeerAppender extends LogAppenderBase {
     }
   }
 
-  private synchronized boolean takesEntries() {
-    return !aside && open.takesEntries();
+  private synchronized boolean canSendEntries() {
+    return !aside && open.canSendEntries();
   }
 
   private synchronized boolean append(boolean heartbeat) throws RaftLogIOException {
-    if (heartbeat && !open.takesHeartbeat()) {
+    if (heartbeat && !open.canSendHeartbeat()) {
       return false;
     }
     resetHeartbeatTrigger(); // before the number is taken: a later request triggers another run
@@ -360,27 +361,27 @@ final class PeerAppender extends LogAppenderBase {
     OpenRequest sent = OpenRequest.of(request);
     open.add(sent);
     if (request.getCommitInfosCount() > 0) {
-      lastComplete = sent.at();
+      lastFullRequest = sent.at();
     }
-    commitNotices.carried(Math.min(request.getLeaderCommit(), getFollower().getMatchIndex()));
+    commitNotices.markDelivered(Math.min(request.getLeaderCommit(), getFollower().getMatchIndex()));
     if (count > 0) {
       appenders.sent(this, sent.call(), request.getSerializedSize());
       getFollower().increaseNextIndex(request.getEntries(count - 1).getIndex() + 1);
     }
     getFollower().updateLastRpcSendTime(count == 0);
-    Duration timeout = count == 0 ? ANSWER_MAX : CONFIRMATION_MAX;
-    CompletableFuture<byte[]> _ = link.callOrBreak(Method.APPEND, RaftMessages.payload(request), timeout)
-        .whenComplete((bytes, lost) -> {
-          aside = AsideGate.isRefusal(lost);
+    Duration timeout = count == 0 ? HEARTBEAT_TIMEOUT : APPEND_TIMEOUT;
+    CompletableFuture<byte[]> _ = link.callOrDisconnect(Method.APPEND, RaftMessages.payload(request), timeout)
+        .whenComplete((bytes, failure) -> {
+          aside = AsideGate.isRefusal(failure);
           if (bytes == null) {
-            lost(sent);
+            onLost(sent);
           } else {
-            answered(sent, bytes);
+            onResponse(sent, bytes);
           }
         });
   }
 
-  private void answered(OpenRequest sent, byte[] bytes) {
+  private void onResponse(OpenRequest sent, byte[] bytes) {
     forget(sent);
     if (!isRunning()) {
       return;
@@ -411,7 +412,7 @@ final class PeerAppender extends LogAppenderBase {
           }
         }
       }
-      case INCONSISTENCY -> goBack(getNextIndexForInconsistency(sent.firstIndex().orElse(-1), reply.getNextIndex()));
+      case INCONSISTENCY -> rewind(getNextIndexForInconsistency(sent.firstIndex().orElse(-1), reply.getNextIndex()));
       case NOT_LEADER -> {
         LOG.info("{}: the follower is in term {}", this, reply.getTerm());
         if (onFollowerTerm(reply.getTerm())) {
@@ -420,7 +421,7 @@ final class PeerAppender extends LogAppenderBase {
       }
       case UNRECOGNIZED -> LOG.warn("{}: received a response of a type unknown to this release", this);
     }
-    ElectionGate.settle(getServer(), getLeaderState(), follower);
+    ElectionGate.markCaughtUpIfMember(getServer(), getLeaderState(), follower);
     appenders.replyReceived(this, reply);
     if (hasAppendEntries()) {
       notifyLogAppender();
@@ -434,19 +435,19 @@ final class PeerAppender extends LogAppenderBase {
   }
 
   private synchronized void forget(OpenRequest sent) {
-    open.answered(sent);
+    open.complete(sent);
   }
 
   /** Continues at {@code next}, and drops the open requests, which the follower will reject too. */
-  private synchronized void goBack(long next) {
+  private synchronized void rewind(long next) {
     open.forget();
     getFollower().setNextIndex(next);
   }
 
   /** Resends all unconfirmed entries after the connection broke. */
-  private synchronized void lost(OpenRequest sent) {
+  private synchronized void onLost(OpenRequest sent) {
     if (open.has(sent)) {
-      open.lost().ifPresent(index -> getFollower().computeNextIndex(
+      open.clearAfterDisconnect().ifPresent(index -> getFollower().computeNextIndex(
           next -> Math.max(getFollower().getMatchIndex() + 1, Math.min(next, index))));
     }
   }

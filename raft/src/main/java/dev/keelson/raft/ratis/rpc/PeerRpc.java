@@ -2,7 +2,7 @@ package dev.keelson.raft.ratis.rpc;
 
 import dev.keelson.base.worker.Threads;
 import dev.keelson.raft.disk.LogFiles;
-import dev.keelson.raft.membership.BlankMemberCheck;
+import dev.keelson.raft.membership.EmptyMemberCheck;
 import dev.keelson.raft.wire.Link;
 import dev.keelson.raft.wire.Links;
 import dev.keelson.raft.wire.Method;
@@ -52,7 +52,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
  */
 public final class PeerRpc implements RaftServerRpc {
   /** The request timeout, which is that of Ratis' own transports. */
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
   private final Parts parts;
   private final DurableVotes votes;
@@ -61,8 +61,8 @@ public final class PeerRpc implements RaftServerRpc {
   private final AppendConfirmations confirmations = new AppendConfirmations();
 
   public record Parts(
-      Links links, PeerListener peerListener, List<SocketAddress> listen, Appenders appenders, FollowerSteps steps,
-      WatcherReport watchers, ApplyBacklog backlog, BlankMemberCheck blankMember, OldCopyCheck oldCopy,
+      Links links, PeerListener peerListener, List<SocketAddress> listen, Appenders appenders, FollowerExecutor steps,
+      WatcherReport watchers, ApplyBacklog backlog, EmptyMemberCheck blankMember, OldCopyCheck oldCopy,
       LogFiles files, AsideGate aside) {
     public static final String KEY = "keelson.parts";
   }
@@ -94,23 +94,24 @@ public final class PeerRpc implements RaftServerRpc {
     @Override
     public LogAppender newLogAppender(RaftServer.Division division, LeaderState state, FollowerInfo follower) {
       // It must not throw: Ratis would be left with a leader that has no appender.
-      return parts.appenders.add(division, state, follower, parts.links.toNamed(MemberIds.of(follower.getId())));
+      return parts.appenders.add(division, state, follower, parts.links.toOrCreate(MemberIds.of(follower.getId())));
     }
   }
 
   private PeerRpc(Parts parts, RaftServer server) {
     this.parts = parts;
-    this.votes = new DurableVotes(parts.files::forceNames);
+    this.votes = new DurableVotes(parts.files::forceDirectories);
     this.offers = new ReceivedOffers(() -> ReceivedOffers.Member.of(parts.appenders.division()));
     parts.peerListener.on(Method.APPEND, bytes -> handle(
         AppendEntriesRequestProto.parser(), bytes, AppendEntriesRequestProto::getServerRequest,
         request -> append(server, request, bytes.length)));
     parts.peerListener.on(Method.VOTE, bytes -> handle(
         RequestVoteRequestProto.parser(), bytes, RequestVoteRequestProto::getServerRequest,
-        request -> runBlocking(() -> votes.answer(request, asked -> MembershipVotes.answer(server, asked)))));
+        request ->
+            runBlocking(() -> votes.respond(request, voteRequest -> MembershipVotes.respond(server, voteRequest)))));
     parts.peerListener.on(Method.ANNOUNCE_CHECKPOINT, bytes -> handle(
         InstallSnapshotRequestProto.parser(), bytes, InstallSnapshotRequestProto::getServerRequest,
-        request -> runBlocking(() -> offers.pass(request, server::installSnapshot))));
+        request -> runBlocking(() -> offers.forward(request, server::installSnapshot))));
     parts.peerListener.on(Method.STAND, bytes -> handle(
         StartLeaderElectionRequestProto.parser(), bytes, StartLeaderElectionRequestProto::getServerRequest,
         request -> runBlocking(() -> server.startLeaderElection(request))));
@@ -148,33 +149,34 @@ public final class PeerRpc implements RaftServerRpc {
 
   @Override
   public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-    parts.aside.pass();
+    parts.aside.requireOpen();
     return votes.request(request,
-        sent -> ask(sent.getServerRequest(), Method.VOTE, sent, RequestVoteReplyProto.parser()));
+        sent -> callPeer(sent.getServerRequest(), Method.VOTE, sent, RequestVoteReplyProto.parser()));
   }
 
   @Override
   public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
-    return ask(request.getServerRequest(), Method.APPEND, request, AppendEntriesReplyProto.parser());
+    return callPeer(request.getServerRequest(), Method.APPEND, request, AppendEntriesReplyProto.parser());
   }
 
   @Override
   public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
-    return ask(request.getServerRequest(), Method.ANNOUNCE_CHECKPOINT, request, InstallSnapshotReplyProto.parser());
+    return callPeer(request.getServerRequest(), Method.ANNOUNCE_CHECKPOINT, request,
+        InstallSnapshotReplyProto.parser());
   }
 
   @Override
   public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
       throws IOException {
-    return ask(request.getServerRequest(), Method.STAND, request, StartLeaderElectionReplyProto.parser());
+    return callPeer(request.getServerRequest(), Method.STAND, request, StartLeaderElectionReplyProto.parser());
   }
 
-  private <T> T ask(RaftRpcRequestProto head, Method method, MessageLite request, Parser<T> parser)
+  private <T> T callPeer(RaftRpcRequestProto head, Method method, MessageLite request, Parser<T> parser)
       throws IOException {
     Link link = parts.links.to(MemberIds.of(RaftPeerId.valueOf(head.getReplyId())));
-    CompletableFuture<byte[]> answer = link.call(method, RaftMessages.payload(request), ANSWER_MAX);
+    CompletableFuture<byte[]> result = link.call(method, RaftMessages.payload(request), REQUEST_TIMEOUT);
     try {
-      return RaftMessages.parse(parser, answer.get(2 * ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS));
+      return RaftMessages.parse(parser, result.get(2 * REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while waiting for the response to " + method);
@@ -193,10 +195,10 @@ public final class PeerRpc implements RaftServerRpc {
       return CompletableFuture.failedFuture(new IOException("this member is starting"));
     }
     try {
-      parts.aside.pass();
+      parts.aside.requireOpen();
       Q request = RaftMessages.parse(parser, bytes);
-      return parts.blankMember.isBlank()
-          ? parts.blankMember.ask(MemberIds.of(RaftPeerId.valueOf(head.apply(request).getRequestorId())))
+      return parts.blankMember.isEmpty()
+          ? parts.blankMember.query(MemberIds.of(RaftPeerId.valueOf(head.apply(request).getRequestorId())))
               .thenCompose(_ -> handler.apply(request))
           : handler.apply(request);
     } catch (IOException refused) {
@@ -208,35 +210,36 @@ public final class PeerRpc implements RaftServerRpc {
   private CompletableFuture<Payload> append(RaftServer server, AppendEntriesRequestProto request, int bytes) {
     try {
       RaftServer.Division self = parts.appenders.division();
-      boolean beat = request.getEntriesCount() == 0;
-      if (!beat && offers.isSaving()) {
+      boolean isHeartbeat = request.getEntriesCount() == 0;
+      if (!isHeartbeat && offers.isSaving()) {
         throw new IOException("this member is saving the configuration of a checkpoint");
       }
-      if (beat && !parts.oldCopy.isWhole(request, last(self))) {
+      if (isHeartbeat && !parts.oldCopy.hasAllCommitted(request, last(self))) {
         throw new IOException("this member has lost some of its data");
       }
       AppendEntriesRequestProto adjusted = ElectionGate.adjust(server, request);
-      CompletableFuture<AppendEntriesReplyProto> answer =
-          parts.steps.take(() -> OverlappingAppends.append(self, adjusted));
-      var response = beat ? answer
-          : confirmed(self, request, bytes, AppendConfirmations.inTerm(answer, request.getLeaderTerm(), term(self)));
+      CompletableFuture<AppendEntriesReplyProto> result =
+          parts.steps.runInline(() -> OverlappingAppends.append(self, adjusted));
+      var response = isHeartbeat ? result
+          : delayUntilDurable(self, request, bytes,
+              AppendConfirmations.rejectIfOvertaken(result, request.getLeaderTerm(), term(self)));
       return response.thenApply(reply -> RaftMessages.payload(
-          parts.watchers.addTo(AppendConfirmations.withCommit(reply, self.getRaftLog().getLastCommittedIndex()))));
+          parts.watchers.addTo(AppendConfirmations.capCommit(reply, self.getRaftLog().getLastCommittedIndex()))));
     } catch (IOException refused) {
       return CompletableFuture.failedFuture(refused);
     }
   }
 
   /** Delays the response to an append until its entries are on disk and this member has memory for more. */
-  private CompletableFuture<AppendEntriesReplyProto> confirmed(RaftServer.Division self,
-      AppendEntriesRequestProto request, int bytes, CompletableFuture<AppendEntriesReplyProto> answer) {
+  private CompletableFuture<AppendEntriesReplyProto> delayUntilDurable(RaftServer.Division self,
+      AppendEntriesRequestProto request, int bytes, CompletableFuture<AppendEntriesReplyProto> result) {
     parts.appenders.received(bytes);
     long last = request.getEntries(request.getEntriesCount() - 1).getIndex();
-    if (answer.isDone() && (answer.isCompletedExceptionally() || answer.join().getResult() != AppendResult.SUCCESS)) {
-      return answer; // the request was rejected, so its entries must not enter the backlog
+    if (result.isDone() && (result.isCompletedExceptionally() || result.join().getResult() != AppendResult.SUCCESS)) {
+      return result; // the request was rejected, so its entries must not enter the backlog
     }
     CompletableFuture<Void> space = parts.backlog.received(last, bytes, self.getRaftLog()::getLastCommittedIndex);
-    CompletableFuture<AppendEntriesReplyProto> written = confirmations.onDisk(answer);
+    CompletableFuture<AppendEntriesReplyProto> written = confirmations.afterFsync(result);
     return space.isDone() ? written : written.thenCompose(reply -> reply.getResult() == AppendResult.SUCCESS
         ? space.thenApply(_ -> reply)
         : CompletableFuture.completedFuture(reply));
@@ -256,15 +259,15 @@ public final class PeerRpc implements RaftServerRpc {
 
   /** Runs one of Ratis' blocking methods on a new thread, because it may wait for the disk. */
   private static CompletableFuture<Payload> runBlocking(Blocking<? extends MessageLite> method) {
-    CompletableFuture<Payload> answer = new CompletableFuture<>();
+    CompletableFuture<Payload> result = new CompletableFuture<>();
     Threads.start("raft-peer", () -> {
       try {
-        answer.complete(RaftMessages.payload(method.call()));
+        result.complete(RaftMessages.payload(method.call()));
       } catch (IOException | RuntimeException refused) {
-        answer.completeExceptionally(refused);
+        result.completeExceptionally(refused);
       }
     });
-    return answer;
+    return result;
   }
 
   @FunctionalInterface

@@ -47,7 +47,7 @@ final class ReceivedOffers {
     return saving.get();
   }
 
-  <R> R pass(InstallSnapshotRequestProto offer, CheckedFunction<InstallSnapshotRequestProto, R, IOException> ratis)
+  <R> R forward(InstallSnapshotRequestProto offer, CheckedFunction<InstallSnapshotRequestProto, R, IOException> ratis)
       throws IOException {
     LogEntryProto configuration = offer.getLastRaftConfigurationLogEntryProto();
     var self = member.get();
@@ -58,7 +58,7 @@ final class ReceivedOffers {
       throw new IOException("this member is still applying its log or saving an earlier offer");
     }
     try {
-      if (isLate(offer, member.get())) {
+      if (isOutdated(offer, member.get())) {
         return ratis.apply(withoutConfiguration(offer));
       }
       R reply = ratis.apply(offer);
@@ -74,7 +74,7 @@ final class ReceivedOffers {
    * Whether the offer's configuration is outdated. Ratis takes the configuration of any offer, even from a former
    * leader, and forgets all later ones. It may forget only those that an earlier leader has left uncommitted.
    */
-  private boolean isLate(InstallSnapshotRequestProto offer, Member self) {
+  private boolean isOutdated(InstallSnapshotRequestProto offer, Member self) {
     long inUse = self.configurationIndex();
     long inUseTerm = Math.max(self.configurationTerm(), saved.getIndex() == inUse ? savedTerm : 0);
     return offer.getLeaderTerm() < self.term() || (offer.getLastRaftConfigurationLogEntryProto().getIndex() < inUse

@@ -16,40 +16,41 @@ final class AppendConfirmationsTest {
 
   @Test
   void entries_that_come_again_are_confirmed_when_they_are_on_disk() {
-    assertFalse(confirmations.onDisk(writing).isDone());
-    CompletableFuture<AppendEntriesReplyProto> again = confirmations.onDisk(atOnce(AppendResult.SUCCESS));
+    assertFalse(confirmations.afterFsync(writing).isDone());
+    CompletableFuture<AppendEntriesReplyProto> again = confirmations.afterFsync(atOnce(AppendResult.SUCCESS));
     assertFalse(again.isDone());
     writing.complete(reply(AppendResult.SUCCESS, 1));
     assertEquals(reply(AppendResult.SUCCESS, 2), again.join());
-    assertTrue(confirmations.onDisk(atOnce(AppendResult.SUCCESS)).isDone());
+    assertTrue(confirmations.afterFsync(atOnce(AppendResult.SUCCESS)).isDone());
   }
 
   @Test
   void entries_that_the_disk_did_not_take_are_not_confirmed() {
-    assertFalse(confirmations.onDisk(writing).isDone());
-    CompletableFuture<AppendEntriesReplyProto> again = confirmations.onDisk(atOnce(AppendResult.SUCCESS));
+    assertFalse(confirmations.afterFsync(writing).isDone());
+    CompletableFuture<AppendEntriesReplyProto> again = confirmations.afterFsync(atOnce(AppendResult.SUCCESS));
     writing.completeExceptionally(new IOException("the disk is broken"));
     assertTrue(again.isCompletedExceptionally());
   }
 
   @Test
   void a_refusal_does_not_wait_for_the_disk() {
-    assertFalse(confirmations.onDisk(writing).isDone());
-    assertTrue(confirmations.onDisk(atOnce(AppendResult.INCONSISTENCY)).isDone());
+    assertFalse(confirmations.afterFsync(writing).isDone());
+    assertTrue(confirmations.afterFsync(atOnce(AppendResult.INCONSISTENCY)).isDone());
   }
 
   @Test
   void nobody_is_told_of_a_commit_that_the_disk_does_not_have() {
     AppendEntriesReplyProto ahead = reply(AppendResult.SUCCESS, 9);
-    assertEquals(7, AppendConfirmations.withCommit(ahead, 7).getFollowerCommit());
-    assertEquals(ahead, AppendConfirmations.withCommit(ahead, 10));
+    assertEquals(7, AppendConfirmations.capCommit(ahead, 7).getFollowerCommit());
+    assertEquals(ahead, AppendConfirmations.capCommit(ahead, 10));
   }
 
   @Test
   void entries_that_a_vote_has_overtaken_are_not_confirmed() {
     assertEquals(AppendResult.SUCCESS,
-        AppendConfirmations.inTerm(atOnce(AppendResult.SUCCESS), 4, 4).join().getResult());
-    AppendEntriesReplyProto overtaken = AppendConfirmations.inTerm(atOnce(AppendResult.SUCCESS), 4, 5).join();
+        AppendConfirmations.rejectIfOvertaken(atOnce(AppendResult.SUCCESS), 4, 4).join().getResult());
+    AppendEntriesReplyProto overtaken = AppendConfirmations.rejectIfOvertaken(atOnce(AppendResult.SUCCESS), 4, 5)
+        .join();
     assertEquals(AppendResult.NOT_LEADER, overtaken.getResult());
     assertEquals(5, overtaken.getTerm());
   }

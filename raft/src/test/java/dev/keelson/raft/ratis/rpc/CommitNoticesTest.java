@@ -57,10 +57,10 @@ final class CommitNoticesTest {
 
   @Test
   void a_follower_is_notified_once_and_only_when_it_has_the_entries() {
-    notices.review(5, 4);
+    notices.update(5, 4);
     assertEquals(0, sent);
-    notices.review(5, 5);
-    notices.review(5, 5);
+    notices.update(5, 5);
+    notices.update(5, 5);
     assertEquals(1, sent);
   }
 
@@ -72,9 +72,9 @@ final class CommitNoticesTest {
   }
 
   private void write() {
-    notices.carried(index++);
+    notices.markDelivered(index++);
     notices.appended();
-    notices.review(index, index);
+    notices.update(index, index);
   }
 
   private void pause() {

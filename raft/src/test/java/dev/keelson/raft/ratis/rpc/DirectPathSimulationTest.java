@@ -49,7 +49,7 @@ final class DirectPathSimulationTest {
         fault(LeaderAppends.class, "&& self.getCurrentTerm() == term", "", "appended out of turn"),
         fault(LeaderAppends.class, " && transfers.get() == 0", "", "appended during a transfer"),
         fault(LeaderAppends.class, "commits.leaveToRatis();", "", "hid a response from a transfer"),
-        fault(AppendConfirmations.class, "writing = answer;", "", "confirmed before the fsync"),
+        fault(AppendConfirmations.class, "writing = response;", "", "confirmed before the fsync"),
         fault(ApplyLoop.class, "log.getLastCommittedIndex()", "log.getFlushIndex()", "applied an uncommitted entry"),
         fault(ApplyLoop.class, " || !next.hasStateMachineLogEntry()", "", "applied a configuration"));
   }

@@ -26,7 +26,7 @@ final class DurableVotesTest {
 
   @Test
   void a_vote_is_on_disk_before_the_candidate_gets_it() throws IOException {
-    votes.answer(VOTE, voter(true));
+    votes.respond(VOTE, voter(true));
     assertEquals(List.of("voted", "forced"), order);
   }
 
@@ -37,14 +37,14 @@ final class DurableVotesTest {
     });
     assertThrows(IOException.class, () -> broken.request(VOTE, voter(true)));
     assertEquals(List.of(), order);
-    assertThrows(IOException.class, () -> broken.answer(VOTE, voter(true)));
+    assertThrows(IOException.class, () -> broken.respond(VOTE, voter(true)));
   }
 
   @Test
   void what_binds_nobody_does_not_wait_for_the_disk() throws IOException {
     votes.request(PRE_VOTE, voter(true));
-    votes.answer(PRE_VOTE, voter(true));
-    votes.answer(VOTE, voter(false));
+    votes.respond(PRE_VOTE, voter(true));
+    votes.respond(VOTE, voter(false));
     assertEquals(List.of("voted", "voted", "voted"), order);
   }
 

@@ -110,7 +110,7 @@ final class MembershipVotesTest {
     var request = RequestVoteRequestProto.newBuilder().setServerRequest(from(candidate))
         .setCandidateTerm(term).setCandidateLastEntry(last.toProto()).setPreVote(preVote);
     try {
-      return MembershipVotes.answer(server, request.build()).getServerReply().getSuccess();
+      return MembershipVotes.respond(server, request.build()).getServerReply().getSuccess();
     } catch (ServerNotReadyException _) {
       return false; // This is how Ratis refuses on such a member.
     }

@@ -26,7 +26,7 @@ final class ReceivedOffersTest {
   }
 
   private boolean writes(long index) throws IOException {
-    return offers.pass(offer(index), InstallSnapshotRequestProto::hasLastRaftConfigurationLogEntryProto);
+    return offers.forward(offer(index), InstallSnapshotRequestProto::hasLastRaftConfigurationLogEntryProto);
   }
 
   @Test
@@ -64,7 +64,7 @@ final class ReceivedOffersTest {
 
   @Test
   void an_offer_is_refused_while_another_thread_may_write_the_file() throws IOException {
-    offers.pass(offer(5), _ -> {
+    offers.forward(offer(5), _ -> {
       assertTrue(offers.isSaving());
       return assertThrows(IOException.class, () -> writes(5));
     });

@@ -102,7 +102,7 @@ final class SimulatedMember {
       case 8, 9 -> {
         ratis.transfer.complete(null);
         ratis.transfer = new CompletableFuture<>();
-        var _ = parts.appends.during(() -> ratis.transfer);
+        var _ = parts.appends.pauseDuring(() -> ratis.transfer);
       }
       default -> {
         ratis.transfer.complete(null);
@@ -251,7 +251,7 @@ final class SimulatedMember {
     ratis.advanceCommit(Math.min(commit, last.getIndex()));
     var written = missing.isEmpty() ? CompletableFuture.completedFuture(SUCCESS) // Ratis' bug
         : writes.computeIfAbsent(last.getIndex(), _ -> new CompletableFuture<>());
-    var _ = parts.confirmations.onDisk(written).thenRun(() -> {
+    var _ = parts.confirmations.afterFsync(written).thenRun(() -> {
       boolean durable = ratis.hasOnDisk(last);
       leader.post(() -> {
         simulation.check(durable, "confirmed before the fsync");

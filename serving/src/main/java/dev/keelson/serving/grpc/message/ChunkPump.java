@@ -21,36 +21,36 @@ final class ChunkPump {
     /** The last chunk has been written. */
     void done();
 
-    void failed(Throwable why);
+    void failed(Throwable cause);
   }
 
   private final Stream stream;
   private final Executor readers;
   private final WireMessage.Chunked message;
   private final Listener listener;
-  private long missing;
+  private long remainingBytes;
   private long inFlight;
   private boolean prefixed;
   private boolean producing;
-  private boolean over;
+  private boolean finished;
 
   ChunkPump(Stream stream, Executor readers, WireMessage.Chunked message, Listener listener) {
     this.stream = stream;
     this.readers = readers;
     this.message = message;
     this.listener = listener;
-    this.missing = message.wireSize();
+    this.remainingBytes = message.wireSize();
   }
 
   /** Creates the next chunk if the client can receive more. */
   void fill() {
-    if (producing || over || inFlight >= GrpcLimits.CHUNKS_IN_FLIGHT_BYTES_MAX
-        || (inFlight > 0 && stream.isCrowded())) {
+    if (producing || finished || inFlight >= GrpcLimits.CHUNKS_IN_FLIGHT_BYTES_MAX
+        || (inFlight > 0 && stream.isUnderPressure())) {
       return;
     }
-    ByteBuf piece;
+    ByteBuf chunk;
     try {
-      piece = stream.allocator().buffer(GrpcLimits.CHUNK_BYTES);
+      chunk = stream.allocator().buffer(GrpcLimits.CHUNK_BYTES);
     } catch (OutOfMemoryError ofDirectMemory) {
       fail(ofDirectMemory);
       return;
@@ -58,87 +58,87 @@ final class ChunkPump {
     producing = true;
     if (!prefixed) {
       prefixed = true;
-      piece.writeByte(0).writeInt((int) missing);
-      missing += GrpcLimits.PREFIX_BYTES;
+      chunk.writeByte(0).writeInt((int) remainingBytes);
+      remainingBytes += GrpcLimits.PREFIX_BYTES;
     }
-    execute(piece);
+    execute(chunk);
   }
 
   /** Stops sending and closes the message. */
   void abandon() {
-    if (!over) {
-      over = true;
+    if (!finished) {
+      finished = true;
       closeUnlessProducing();
     }
   }
 
-  private void execute(ByteBuf piece) {
+  private void execute(ByteBuf chunk) {
     try {
-      readers.execute(() -> produce(piece));
+      readers.execute(() -> produce(chunk));
     } catch (RejectedExecutionException closing) {
       producing = false;
-      piece.release();
+      chunk.release();
       fail(closing);
     }
   }
 
   /** Fills a chunk. Runs on a reader thread. */
-  private void produce(ByteBuf piece) {
-    Throwable broken = null;
+  private void produce(ByteBuf chunk) {
+    Throwable failure = null;
     try {
-      message.writeNext(piece);
+      message.writeNext(chunk);
     } catch (RuntimeException | Error thrown) {
-      broken = thrown;
+      failure = thrown;
     }
-    @Nullable Throwable why = broken;
+    @Nullable Throwable cause = failure;
     try {
-      stream.loop().execute(() -> produced(piece, why));
+      stream.loop().execute(() -> produced(chunk, cause));
     } catch (RejectedExecutionException _) { // the loop has stopped, and will not touch the message again
-      piece.release();
+      chunk.release();
       closeNow(message);
     }
   }
 
-  private void produced(ByteBuf piece, @Nullable Throwable why) {
+  private void produced(ByteBuf chunk, @Nullable Throwable cause) {
     producing = false;
-    int bytes = piece.readableBytes();
-    if (over) {
-      piece.release();
+    int bytes = chunk.readableBytes();
+    if (finished) {
+      chunk.release();
       closeUnlessProducing();
-    } else if (why != null) {
-      piece.release();
-      fail(why);
-    } else if (bytes == 0 || bytes > missing) {
-      piece.release();
-      fail(new IllegalStateException("got a chunk of " + bytes + " bytes, but " + missing + " bytes remain"));
+    } else if (cause != null) {
+      chunk.release();
+      fail(cause);
+    } else if (bytes == 0 || bytes > remainingBytes) {
+      chunk.release();
+      fail(new IllegalStateException("got a chunk of " + bytes + " bytes, but " + remainingBytes + " bytes remain"));
     } else {
-      send(piece, bytes);
+      send(chunk, bytes);
     }
   }
 
-  private void send(ByteBuf piece, int bytes) {
-    missing -= bytes;
+  private void send(ByteBuf chunk, int bytes) {
+    remainingBytes -= bytes;
     inFlight += bytes;
-    stream.writeData(piece, false).addListener(written -> {
+    stream.writeData(chunk, false).addListener(written -> {
       inFlight -= bytes;
       listener.wrote(written.isSuccess(), bytes);
       if (written.isSuccess()) {
         fill();
       }
     });
-    if (missing > 0) {
+    if (remainingBytes > 0) {
       fill();
-    } else if (!over) {
-      over = true;
+    } else if (!finished) {
+      finished = true;
       closeUnlessProducing();
       listener.done();
     }
   }
 
-  private void fail(Throwable why) {
-    over = true;
+  private void fail(Throwable cause) {
+    finished = true;
     closeUnlessProducing();
-    listener.failed(why);
+    listener.failed(cause);
   }
 
   private void closeUnlessProducing() {
@@ -159,8 +159,8 @@ final class ChunkPump {
   private static void closeNow(WireMessage.Chunked message) {
     try {
       message.close();
-    } catch (RuntimeException broken) {
-      LOG.error("Failed to close a chunked message", broken);
+    } catch (RuntimeException failure) {
+      LOG.error("Failed to close a chunked message", failure);
     }
   }
 }

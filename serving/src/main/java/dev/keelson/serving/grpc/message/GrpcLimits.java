@@ -8,7 +8,7 @@ public final class GrpcLimits {
   public static final int PREFIX_BYTES = 5;
 
   /** Larger messages must reserve memory before they are received. */
-  static final int SMALL_MESSAGE_BYTES = Stream.FIRST_BYTES_MAX;
+  static final int SMALL_MESSAGE_BYTES = Stream.INITIAL_WINDOW_BYTES;
 
   /** Small messages share a buffer up to the size of an HTTP/2 frame. */
   static final int BATCH_BYTES_MAX = 16 << 10;

@@ -1,7 +1,7 @@
 package dev.keelson.serving.grpc.message;
 
 import dev.keelson.serving.http.h2.HeadSize;
-import dev.keelson.serving.http.h2.Pace;
+import dev.keelson.serving.http.h2.StallDetector;
 import dev.keelson.serving.http.h2.Stream;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
@@ -22,13 +22,13 @@ public final class MessageReader {
   private final MessageReservation reservation;
   private final int messageBytesMax;
   private final Sink sink;
-  private @Nullable ByteBuf held;
-  private int heldBack;
-  private long counted;
+  private @Nullable ByteBuf buffered;
+  private int unacknowledgedBytes;
+  private long chargedBytes;
   private HeadSize head = HeadSize.of(0);
-  private final Pace pace = new Pace();
-  private int wanted;
-  private boolean opened;
+  private final StallDetector pace = new StallDetector();
+  private int demand;
+  private boolean gotFirstMessage;
   private boolean parsing;
   private boolean stopped;
 
@@ -43,8 +43,8 @@ public final class MessageReader {
   public void open(Http2Headers headers) {
     pace.begin(stream.nanos());
     head = HeadSize.of(headers);
-    counted = head.waiting();
-    if (!stream.budget().unfinished(counted)) {
+    chargedBytes = head.waiting();
+    if (!stream.budget().addUnfinished(chargedBytes)) {
       throw Status.RESOURCE_EXHAUSTED
           .withDescription("grpc: too many calls without a request")
           .asRuntimeException();
@@ -52,90 +52,90 @@ public final class MessageReader {
   }
 
   /** Fails a call whose client is too slow to finish a message or, if the flag says so, to start its first one. */
-  public void failIfStalled(long beforeNanos, boolean silent, boolean scarce) {
-    boolean begun = held != null || (silent && !opened);
+  public void failIfStalled(long beforeNanos, boolean failIfNotStarted, boolean lowMemory) {
+    boolean begun = buffered != null || (failIfNotStarted && !gotFirstMessage);
     if (begun && awaitsData() && !stopped
-        && pace.isLate(stream.nanos(), beforeNanos, scarce || reservation.isWanted())) {
+        && pace.isStalled(stream.nanos(), beforeNanos, lowMemory || reservation.isContended())) {
       throw Status.CANCELLED.withDescription("grpc: the request did not arrive in time").asRuntimeException();
     }
   }
 
   /** Requests this many more messages. */
-  public void want(int more) {
-    if (wanted == 0 && opened) {
+  public void addDemand(int more) {
+    if (demand == 0 && gotFirstMessage) {
       pace.begin(stream.nanos());
     }
-    wanted = (int) Math.min(Integer.MAX_VALUE, (long) wanted + more);
-    parseHeld();
+    demand = (int) Math.min(Integer.MAX_VALUE, (long) demand + more);
+    parseBuffered();
   }
 
   /** Continues with the message that has waited for memory. */
   public void resume() {
     pace.begin(stream.nanos());
-    parseHeld();
+    parseBuffered();
   }
 
-  private void parseHeld() {
-    if (!parsing && held != null) {
-      parseHeld(held);
+  private void parseBuffered() {
+    if (!parsing && buffered != null) {
+      parseBuffered(buffered);
       renewWindow();
     }
   }
 
   /** Throws a status when a message is not acceptable. */
-  public void received(ByteBuf piece) {
-    heldBack += piece.readableBytes();
-    pace.received(piece.readableBytes());
+  public void received(ByteBuf chunk) {
+    unacknowledgedBytes += chunk.readableBytes();
+    pace.received(chunk.readableBytes());
     if (stopped) {
       renewWindow();
       return;
     }
-    if (held == null) {
-      parse(piece);
+    if (buffered == null) {
+      parse(chunk);
     }
-    if (piece.isReadable() && !stopped) {
-      hold(piece);
+    if (chunk.isReadable() && !stopped) {
+      hold(chunk);
     }
     renewWindow();
   }
 
   /** Whether there are messages, or parts of one, that have not been delivered. */
-  public boolean holds() {
-    return held != null || parsing;
+  public boolean hasUndelivered() {
+    return buffered != null || parsing;
   }
 
   /** Whether the application waits for the client to send the rest of a message. */
   public boolean awaitsData() {
-    return wanted > 0 && !parsing && !reservation.isWaiting();
+    return demand > 0 && !parsing && !reservation.isWaiting();
   }
 
   /** Discards all further messages, and releases the memory. */
   public void stop() {
     stopped = true;
-    opened = true;
+    gotFirstMessage = true;
     reservation.release();
     if (!parsing) {
       release();
-      var _ = count();
+      var _ = updateBudget();
     }
   }
 
-  private void hold(ByteBuf piece) {
-    if (held == null) {
-      held = stream.allocator().buffer((int) Math.max(piece.readableBytes(), reservation.coveredBytes()));
-      held.writeBytes(piece);
+  private void hold(ByteBuf chunk) {
+    if (buffered == null) {
+      buffered = stream.allocator().buffer((int) Math.max(chunk.readableBytes(), reservation.coveredBytes()));
+      buffered.writeBytes(chunk);
     } else {
-      held.writeBytes(piece);
-      parseHeld(held);
+      buffered.writeBytes(chunk);
+      parseBuffered(buffered);
     }
-    if (!count()) {
+    if (!updateBudget()) {
       throw Status.RESOURCE_EXHAUSTED
           .withDescription("grpc: too many bytes of unfinished messages on this connection")
           .asRuntimeException();
     }
   }
 
-  private void parseHeld(ByteBuf bytes) {
+  private void parseBuffered(ByteBuf bytes) {
     parse(bytes);
     if (!bytes.isReadable() || stopped) {
       release();
@@ -147,15 +147,15 @@ public final class MessageReader {
   private void parse(ByteBuf bytes) {
     parsing = true;
     try {
-      while (wanted > 0 && !stopped && bytes.readableBytes() >= GrpcLimits.PREFIX_BYTES) {
+      while (demand > 0 && !stopped && bytes.readableBytes() >= GrpcLimits.PREFIX_BYTES) {
         long size = bytes.getUnsignedInt(bytes.readerIndex() + 1);
         checkSize(size);
         long whole = GrpcLimits.PREFIX_BYTES + size;
-        if (!reservation.admits(whole) || bytes.readableBytes() < whole) {
+        if (!reservation.tryAdmit(whole) || bytes.readableBytes() < whole) {
           return;
         }
-        wanted--;
-        opened = true;
+        demand--;
+        gotFirstMessage = true;
         boolean compressed = compressed(bytes.readByte());
         bytes.skipBytes(Integer.BYTES);
         sink.message(bytes.readSlice((int) size), compressed);
@@ -187,28 +187,28 @@ public final class MessageReader {
    * delivered ones.
    */
   private void renewWindow() {
-    int keep = wanted > 0 || held == null ? 0 : held.readableBytes();
-    int back = heldBack - keep;
+    int keep = demand > 0 || buffered == null ? 0 : buffered.readableBytes();
+    int back = unacknowledgedBytes - keep;
     if (back > 0) {
-      heldBack = keep;
+      unacknowledgedBytes = keep;
       reservation.consumed(back);
     }
-    var _ = count();
+    var _ = updateBudget();
   }
 
   /** Updates the connection's budget with the bytes held here. Returns false if they exceed it. */
-  private boolean count() {
-    long headBytes = stopped ? 0 : opened ? head.served() : head.waiting();
-    long now = (held == null ? 0 : Math.max(0, held.readableBytes() - reservation.coveredBytes())) + headBytes;
-    long more = now - counted;
-    counted = now;
-    return more == 0 || stream.budget().unfinished(more) || more < 0;
+  private boolean updateBudget() {
+    long headBytes = stopped ? 0 : gotFirstMessage ? head.served() : head.waiting();
+    long now = (buffered == null ? 0 : Math.max(0, buffered.readableBytes() - reservation.coveredBytes())) + headBytes;
+    long more = now - chargedBytes;
+    chargedBytes = now;
+    return more == 0 || stream.budget().addUnfinished(more) || more < 0;
   }
 
   private void release() {
-    if (held != null) {
-      held.release();
-      held = null;
+    if (buffered != null) {
+      buffered.release();
+      buffered = null;
     }
   }
 }

@@ -10,40 +10,40 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MessageReservation {
   private final Stream stream;
-  private final boolean untilAnswered;
+  private final boolean untilCallEnds;
   private final Runnable admitted;
   private @Nullable Reservation reservation;
-  private boolean open;
+  private boolean granted;
   private long coveredBytes;
 
   /**
-   * @param untilAnswered whether a message needs its memory until the call ends, not only until it is handed over
+   * @param untilCallEnds whether a message needs its memory until the call ends, not only until it is handed over
    * @param admitted runs when a message that had to wait may go on, on any thread
    */
-  public MessageReservation(Stream stream, boolean untilAnswered, Runnable admitted) {
+  public MessageReservation(Stream stream, boolean untilCallEnds, Runnable admitted) {
     this.stream = stream;
-    this.untilAnswered = untilAnswered;
+    this.untilCallEnds = untilCallEnds;
     this.admitted = admitted;
   }
 
   /** Reserves memory for a message of this size, including its prefix, and returns whether it may be received now. */
-  boolean admits(long bytes) {
-    if (open || bytes <= GrpcLimits.SMALL_MESSAGE_BYTES) {
+  boolean tryAdmit(long bytes) {
+    if (granted || bytes <= GrpcLimits.SMALL_MESSAGE_BYTES) {
       return true;
     }
     if (reservation == null) {
       reservation = stream.budget().reserve(bytes, admitted);
     }
     if (reservation.isGranted()) {
-      open = true;
+      granted = true;
       coveredBytes = bytes;
-      stream.widen();
+      stream.widenWindow();
     }
-    return open;
+    return granted;
   }
 
   boolean isWaiting() {
-    return reservation != null && !open;
+    return reservation != null && !granted;
   }
 
   /** Returns the number of bytes that the reservation covers. */
@@ -52,8 +52,8 @@ public final class MessageReservation {
   }
 
   /** Whether others wait for the memory that this call has. */
-  boolean isWanted() {
-    return open && stream.budget().isMemoryWanted();
+  boolean isContended() {
+    return granted && stream.budget().isMemoryContended();
   }
 
   /** Renews the flow control window, at once or when the waiting message is admitted. */
@@ -67,14 +67,14 @@ public final class MessageReservation {
 
   void delivered() {
     coveredBytes = 0;
-    if (!untilAnswered) {
+    if (!untilCallEnds) {
       release();
     }
   }
 
   void release() {
     coveredBytes = 0;
-    open = false;
+    granted = false;
     if (reservation != null) {
       reservation.release();
       reservation = null;

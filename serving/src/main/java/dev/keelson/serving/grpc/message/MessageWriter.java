@@ -19,10 +19,10 @@ public final class MessageWriter {
     void sent(long bytes);
 
     /** Reports that a write has failed, possibly before the stream is reported as closed. */
-    void lost();
+    void writeFailed();
 
     /** Reports that a message could not be produced. Nothing more will be written. */
-    void failed(Throwable why);
+    void failed(Throwable cause);
   }
 
   private final Stream stream;
@@ -70,7 +70,7 @@ public final class MessageWriter {
   }
 
   /** Whether a message has been written in part: the stream can only be reset now. */
-  public boolean midMessage() {
+  public boolean isMidMessage() {
     return pump != null;
   }
 
@@ -122,7 +122,7 @@ public final class MessageWriter {
     if (written) {
       listener.sent(bytes);
     } else {
-      listener.lost();
+      listener.writeFailed();
     }
   }
 
@@ -160,8 +160,8 @@ public final class MessageWriter {
     }
 
     @Override
-    public void failed(Throwable why) {
-      listener.failed(why);
+    public void failed(Throwable cause) {
+      listener.failed(cause);
     }
   }
 }

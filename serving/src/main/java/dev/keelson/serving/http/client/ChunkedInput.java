@@ -10,7 +10,7 @@ final class ChunkedInput extends FilterInputStream {
 
   private long left;
   private boolean begun;
-  private boolean over;
+  private boolean finished;
 
   ChunkedInput(InputStream in) {
     super(in);
@@ -24,7 +24,7 @@ final class ChunkedInput extends FilterInputStream {
 
   @Override
   public int read(byte[] into, int offset, int length) throws IOException {
-    if (left == 0 && !next()) {
+    if (left == 0 && !nextChunk()) {
       return -1;
     }
     int taken = super.read(into, offset, (int) Math.min(length, left));
@@ -35,8 +35,8 @@ final class ChunkedInput extends FilterInputStream {
     return taken;
   }
 
-  private boolean next() throws IOException {
-    if (over) {
+  private boolean nextChunk() throws IOException {
+    if (finished) {
       return false;
     }
     if (begun) {
@@ -48,7 +48,7 @@ final class ChunkedInput extends FilterInputStream {
       throw new IOException("malformed chunked encoding");
     }
     left = Long.parseLong(size, RADIX);
-    over = left == 0;
-    return !over;
+    finished = left == 0;
+    return !finished;
   }
 }

@@ -34,7 +34,7 @@ public final class ClientConnection implements AutoCloseable {
    * @throws MalformedResponseException if the response is not valid HTTP/1
    * @throws java.io.EOFException if the server closes the connection before the head is complete
    */
-  public ResponseHead send(ClientRequest request, Parsing parsing) throws IOException {
+  public ResponseHead send(ClientRequest request, Strictness parsing) throws IOException {
     request.writeTo(out);
     return new ResponseReader(in, parsing).read();
   }

@@ -24,9 +24,9 @@ final class ResponseReader {
   private final int headBytesMax;
   private int headBytes;
 
-  ResponseReader(InputStream in, Parsing parsing) {
+  ResponseReader(InputStream in, Strictness parsing) {
     this.in = in;
-    this.strict = parsing == Parsing.STRICT;
+    this.strict = parsing == Strictness.STRICT;
     this.headBytesMax = strict ? STRICT_HEADERS_MAX * LINE_BYTES_MAX : LINE_BYTES_MAX;
   }
 

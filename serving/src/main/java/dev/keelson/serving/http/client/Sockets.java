@@ -17,7 +17,7 @@ public final class Sockets {
    * @param verifyHost whether the server's certificate must be valid for {@code host}
    * @param timeout the timeout of each read of the handshake
    */
-  public static SSLSocket secure(SSLContext tls, Socket plain, String host, boolean verifyHost, Duration timeout)
+  public static SSLSocket startTls(SSLContext tls, Socket plain, String host, boolean verifyHost, Duration timeout)
       throws IOException {
     try {
       var socket = (SSLSocket) tls.getSocketFactory().createSocket(plain, host, plain.getPort(), true);

@@ -87,7 +87,7 @@ public record UrlClient(Optional<SSLContext> tls, Proxy proxy, Duration connectT
         : GoDialer.connect(host, port, connectTimeout);
     try {
       var connection = open(isSecure ? secure(plain, host, port) : plain);
-      var head = connection.send(new ClientRequest(method, target, authority, headers, body), Parsing.LENIENT);
+      var head = connection.send(new ClientRequest(method, target, authority, headers, body), Strictness.LENIENT);
       return new Response(head, connection.body(head));
     } catch (IOException | RuntimeException failed) {
       plain.close();
@@ -108,13 +108,13 @@ public record UrlClient(Optional<SSLContext> tls, Proxy proxy, Duration connectT
     if (isProxied()) {
       var server = Sockets.authority(host, port);
       var request = new ClientRequest("CONNECT", server, server, List.of(), new byte[0]);
-      int status = open(plain).send(request, Parsing.LENIENT).status();
+      int status = open(plain).send(request, Strictness.LENIENT).status();
       if (status / 100 != 2) {
         throw new IOException("the proxy refused a tunnel to " + server + " with HTTP status " + status);
       }
     }
     try {
-      return Sockets.secure(tls.isPresent() ? tls.get() : SSLContext.getDefault(), plain, host, true, readTimeout);
+      return Sockets.startTls(tls.isPresent() ? tls.get() : SSLContext.getDefault(), plain, host, true, readTimeout);
     } catch (NoSuchAlgorithmException unusable) {
       throw new IOException("cannot load the system's CA certificates: " + unusable.getMessage(), unusable);
     }

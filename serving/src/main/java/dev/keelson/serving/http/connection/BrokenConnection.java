@@ -14,13 +14,13 @@ public final class BrokenConnection {
   private BrokenConnection() {}
 
   /** Whether the exception is normal. Failed handshakes are wrapped, and clients could fill the log with them. */
-  private static boolean isTransient(Throwable cause) {
+  private static boolean isExpected(Throwable cause) {
     return cause instanceof IOException || cause instanceof CorruptedFrameException
         || cause.getCause() instanceof SSLException;
   }
 
-  public static void hangUp(ChannelHandlerContext context, Throwable cause) {
-    if (isTransient(cause)) {
+  public static void close(ChannelHandlerContext context, Throwable cause) {
+    if (isExpected(cause)) {
       LOG.debug("Client connection failed", cause);
     } else {
       LOG.warn("Closing a client connection after an unexpected error", cause);

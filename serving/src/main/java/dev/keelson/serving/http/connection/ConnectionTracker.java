@@ -36,7 +36,7 @@ public final class ConnectionTracker {
     this.handshakesMax = handshakesMax;
   }
 
-  public void enter(Channel newChannel, boolean secure) {
+  public void register(Channel newChannel, boolean secure) {
     var toClose = List.<Channel>of();
     var idle = List.<TrackedConnection>of();
     synchronized (this) {
@@ -46,7 +46,7 @@ public final class ConnectionTracker {
       } else if (open > connectionsMax && !withoutRequest.isEmpty()) {
         toClose = List.of(withoutRequest.getFirst());
       } else if (open > connectionsMax) {
-        idle = idle();
+        idle = takeLongestIdle();
         toClose = idle.isEmpty() ? List.of(newChannel) : List.of();
       }
       toClose.forEach(this::forget);
@@ -56,12 +56,12 @@ public final class ConnectionTracker {
       }
     }
     newChannel.closeFuture().addListener(_ -> closed(newChannel));
-    toClose.forEach(ConnectionTracker::hangUp);
+    toClose.forEach(ConnectionTracker::forceClose);
     idle.forEach(connection -> connection.channel().pipeline().fireUserEventTriggered(new Drain(GRACE)));
   }
 
   /** Removes and returns the closable connections that have been idle for the longest time. */
-  private List<TrackedConnection> idle() {
+  private List<TrackedConnection> takeLongestIdle() {
     record Idle(TrackedConnection connection, long sinceNanos) {}
     var idle = new ArrayList<Idle>();
     for (var connection : withRequests.values()) {
@@ -109,7 +109,7 @@ public final class ConnectionTracker {
   }
 
   /** Closes a connection at the head of its pipeline, which skips the graceful shutdown of later handlers. */
-  public static void hangUp(Channel connection) {
+  public static void forceClose(Channel connection) {
     var _ = connection.pipeline().firstContext().close();
   }
 }

@@ -18,12 +18,12 @@ public final class SlowReaders {
 
   /** Updates a connection's count after a flush has left unsent bytes, and closes connections if necessary. */
   void update(UnsentData connection) {
-    List<UnsentData> leaving;
+    List<UnsentData> toClose;
     synchronized (this) {
       refresh(connection);
-      leaving = bytes <= bytesMax ? List.of() : freeMemory();
+      toClose = bytes <= bytesMax ? List.of() : freeMemory();
     }
-    leaving.forEach(UnsentData::hangUp);
+    toClose.forEach(UnsentData::forceClose);
   }
 
   private void refresh(UnsentData connection) {
@@ -42,20 +42,20 @@ public final class SlowReaders {
     }
     var now = new ArrayList<>(waiting.keySet());
     var read = new HashMap<UnsentData, Long>();
-    now.forEach(connection -> read.put(connection, connection.readNanos())); // it changes during sorting
+    now.forEach(connection -> read.put(connection, connection.lastReadNanos())); // it changes during sorting
     now.sort((one, other) -> Long.signum(read.getOrDefault(one, 0L) - read.getOrDefault(other, 0L)));
     now.removeLast(); // a single client may request a response of any size
-    var leaving = new ArrayList<UnsentData>();
+    var toClose = new ArrayList<UnsentData>();
     for (var connection : now) {
       if (bytes > bytesMax) {
         forget(connection);
-        leaving.add(connection);
+        toClose.add(connection);
       }
     }
-    return leaving;
+    return toClose;
   }
 
-  synchronized void left(UnsentData connection) {
+  synchronized void remove(UnsentData connection) {
     forget(connection);
   }
 
@@ -65,7 +65,7 @@ public final class SlowReaders {
   }
 
   /** Whether so much data waits that each response should have only one chunk in flight. */
-  public synchronized boolean isCrowded() {
+  public synchronized boolean isUnderPressure() {
     return bytes > bytesMax / 2;
   }
 }

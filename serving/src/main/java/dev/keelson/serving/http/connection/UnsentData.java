@@ -13,32 +13,32 @@ import java.util.function.LongSupplier;
  */
 public final class UnsentData extends ChannelOutboundHandlerAdapter {
   /** Smaller pieces are sent together, and tracking each of them would cost more than it is worth. */
-  private static final int FOLLOWED_BYTES_MIN = 8 << 10;
+  private static final int TRACKED_BYTES_MIN = 8 << 10;
 
   private final SlowReaders readers;
   private final Channel channel;
-  private volatile LongSupplier before = () -> 0;
-  private volatile long readNanos;
+  private volatile LongSupplier upstreamBytes = () -> 0;
+  private volatile long lastReadNanos;
   /** Whether the last flush left something. */
   private boolean behind;
 
   public UnsentData(SlowReaders readers, Channel channel) {
     this.readers = readers;
     this.channel = channel;
-    this.readNanos = now();
-    channel.closeFuture().addListener(_ -> readers.left(this));
+    this.lastReadNanos = now();
+    channel.closeFuture().addListener(_ -> readers.remove(this));
   }
 
   /** Sets a source for the bytes that wait before the socket's own queue. */
   public void precededBy(LongSupplier bytes) {
-    before = bytes;
+    upstreamBytes = bytes;
   }
 
   @Override
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-    boolean followed = !channel.isWritable()
-        || (message instanceof ByteBuf bytes && bytes.readableBytes() >= FOLLOWED_BYTES_MIN);
-    var _ = context.write(message, followed ? promise.unvoid().addListener(_ -> readNanos = now()) : promise);
+    boolean tracked = !channel.isWritable()
+        || (message instanceof ByteBuf bytes && bytes.readableBytes() >= TRACKED_BYTES_MIN);
+    var _ = context.write(message, tracked ? promise.unvoid().addListener(_ -> lastReadNanos = now()) : promise);
   }
 
   @Override
@@ -47,7 +47,7 @@ public final class UnsentData extends ChannelOutboundHandlerAdapter {
     context.flush();
     behind = channel.isOpen() && waitingBytes() > 0; // nearly always the socket accepts everything
     if (keptUp || !behind) {
-      readNanos = now(); // a client that had nothing to read is not slow, however long ago it last read
+      lastReadNanos = now(); // a client that had nothing to read is not slow, however long ago it last read
     }
     if (behind) {
       readers.update(this);
@@ -57,16 +57,16 @@ public final class UnsentData extends ChannelOutboundHandlerAdapter {
   /** Returns the bytes that have not been written to the socket yet. */
   long waitingBytes() {
     var queue = channel.unsafe().outboundBuffer();
-    return (queue == null ? 0 : queue.totalPendingWriteBytes()) + before.getAsLong();
+    return (queue == null ? 0 : queue.totalPendingWriteBytes()) + upstreamBytes.getAsLong();
   }
 
   /** Returns when the socket last accepted data, or last had nothing to send. */
-  long readNanos() {
-    return readNanos;
+  long lastReadNanos() {
+    return lastReadNanos;
   }
 
-  public void hangUp() {
-    ConnectionTracker.hangUp(channel);
+  public void forceClose() {
+    ConnectionTracker.forceClose(channel);
   }
 
   private long now() {

@@ -16,10 +16,10 @@ public final class DateHeader {
 
   private static final long MILLIS_PER_SECOND = 1_000;
 
-  private record Written(long second, Header header) {}
+  private record Cached(long second, Header header) {}
 
   private final InstantSource clock;
-  private final AtomicReference<@Nullable Written> newest = new AtomicReference<>();
+  private final AtomicReference<@Nullable Cached> newest = new AtomicReference<>();
 
   public DateHeader(InstantSource clock) {
     this.clock = clock;
@@ -27,15 +27,15 @@ public final class DateHeader {
 
   Header now() {
     long second = clock.millis() / MILLIS_PER_SECOND;
-    Written seen = newest.get();
+    Cached seen = newest.get();
     if (seen == null || seen.second != second) {
-      seen = written(second);
+      seen = format(second);
       newest.set(seen);
     }
     return seen.header;
   }
 
-  private static Written written(long second) {
-    return new Written(second, new Header("Date", FORMAT.format(Instant.ofEpochSecond(second))));
+  private static Cached format(long second) {
+    return new Cached(second, new Header("Date", FORMAT.format(Instant.ofEpochSecond(second))));
   }
 }

@@ -1,18 +1,18 @@
 package dev.keelson.serving.http.h1;
 
-import dev.keelson.serving.http.Answer;
+import dev.keelson.serving.http.BufferedResponse;
 import dev.keelson.serving.http.ClientIdentity;
+import dev.keelson.serving.http.EventLoopResponseStream;
 import dev.keelson.serving.http.HttpHandler;
 import dev.keelson.serving.http.HttpLimits;
-import dev.keelson.serving.http.LoopStream;
 import dev.keelson.serving.http.Request;
 import dev.keelson.serving.http.RequestTarget;
-import dev.keelson.serving.http.connection.ArrivalTimer;
 import dev.keelson.serving.http.connection.BrokenConnection;
 import dev.keelson.serving.http.connection.Drain;
+import dev.keelson.serving.http.connection.RequestReadTimer;
 import dev.keelson.serving.http.connection.TrackedConnection;
 import dev.keelson.serving.http.h1.syntax.BadRequest;
-import dev.keelson.serving.http.h1.syntax.Inbox;
+import dev.keelson.serving.http.h1.syntax.InputBuffer;
 import dev.keelson.serving.http.h1.syntax.RequestBody;
 import dev.keelson.serving.http.h1.syntax.RequestHead;
 import dev.keelson.serving.http.h2.RequestBudget;
@@ -32,17 +32,17 @@ import org.jspecify.annotations.Nullable;
 public final class Http1Connection extends ChannelInboundHandlerAdapter {
   private final HttpHandler handler;
   private final int bodyBytesMax;
-  private final ArrivalTimer timer;
+  private final RequestReadTimer timer;
   private final ClientIdentity clientIdentity;
   private final Http1Writer writer;
   private final RequestMemory requestMemory;
   private final TrackedConnection trackedConnection;
-  private final Inbox inbox = new Inbox(HttpLimits.HEADERS_BYTES_MAX);
-  private final OpenAnswer openAnswer = new OpenAnswer();
+  private final InputBuffer inbox = new InputBuffer(HttpLimits.HEADERS_BYTES_MAX);
+  private final PendingResponse pendingResponse = new PendingResponse();
   private @Nullable RequestHead head;
   private @Nullable RequestBody body;
   private boolean advancing;
-  private boolean answering;
+  private boolean responding;
   private boolean checkingAccess;
   private boolean accessChecked;
   private boolean closing;
@@ -50,7 +50,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
   private boolean bodyArriving; // the body of a rejected request
 
   public Http1Connection(
-      HttpHandler handler, int bodyBytesMax, ArrivalTimer timer, ClientIdentity clientIdentity, Http1Writer writer,
+      HttpHandler handler, int bodyBytesMax, RequestReadTimer timer, ClientIdentity clientIdentity, Http1Writer writer,
       RequestBudget budget, TrackedConnection trackedConnection) {
     this.handler = handler;
     this.bodyBytesMax = bodyBytesMax;
@@ -63,24 +63,24 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    var piece = (ByteBuf) message;
+    var chunk = (ByteBuf) message;
     try {
       if (!closing) {
-        inbox.add(piece);
+        inbox.add(chunk);
       }
     } finally {
-      piece.release();
+      chunk.release();
     }
-    if (answering) {
-      timer.arrived(); // a pipelined request has no deadline yet
+    if (responding) {
+      timer.stop(); // a pipelined request has no deadline yet
     }
     advance(context);
   }
 
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
-    if (answering) {
-      timer.arrived(); // also after TLS records such as key updates, because a response may take hours
+    if (responding) {
+      timer.stop(); // also after TLS records such as key updates, because a response may take hours
     }
     context.flush();
   }
@@ -100,7 +100,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
     closing = true;
     body = null;
     requestMemory.release();
-    openAnswer.clientLeft();
+    pendingResponse.notifyDisconnect();
     context.fireChannelInactive();
   }
 
@@ -118,17 +118,17 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
       return; // a body is arriving; its request will be the last one
     }
     closing = true;
-    if (!answering) {
+    if (!responding) {
       Http1Writer.close(context); // a large response may not have left yet
       LingeringClose.closeAfter(context, grace);
-    } else if (openAnswer.isEndless()) {
+    } else if (pendingResponse.isEndless()) {
       var _ = context.close();
     }
   }
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    BrokenConnection.hangUp(context, cause);
+    BrokenConnection.close(context, cause);
   }
 
   /** Dispatches buffered requests, until one is incomplete or its response is asynchronous. */
@@ -138,26 +138,26 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
     }
     advancing = true;
     try {
-      while (!answering && !closing && context.channel().isWritable() && parseRequest(context)) {
+      while (!responding && !closing && context.channel().isWritable() && parseRequest(context)) {
         // one more request
       }
     } catch (BadRequest bad) {
-      refuse(context, Answer.refusal(bad.status(), String.valueOf(bad.getMessage())));
+      refuse(context, BufferedResponse.refusal(bad.status(), String.valueOf(bad.getMessage())));
     } finally {
       advancing = false;
     }
     long arrived = (long) inbox.size() + (body == null ? 0 : body.heldBytes());
-    if (!requestMemory.count(head, arrived) && !answering && !closing) {
-      refuse(context, Answer.refusal(429, "Too Many Requests"));
+    if (!requestMemory.charge(head, arrived) && !responding && !closing) {
+      refuse(context, BufferedResponse.refusal(429, "Too Many Requests"));
     }
     if (closing) {
       return; // the caller that closes it decides whether to continue reading
     }
     boolean unread = !context.channel().isWritable();
-    context.channel().config().setAutoRead(inbox.isEmpty() || (!answering && !unread));
+    context.channel().config().setAutoRead(inbox.isEmpty() || (!responding && !unread));
     if (unread) {
-      timer.arrived(); // the server is not reading, so the request cannot be late
-    } else if (!answering && (head != null || !inbox.isEmpty())) {
+      timer.stop(); // the server is not reading, so the request cannot be late
+    } else if (!responding && (head != null || !inbox.isEmpty())) {
       timer.start(context);
     }
   }
@@ -191,7 +191,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
   /** Checks access before a large body is read, so that an unauthorized client need not send it. */
   private void checkAccess(ChannelHandlerContext context, RequestHead requestHead) throws BadRequest {
     var request = request(context, requestHead, new byte[0]);
-    answering = true;
+    responding = true;
     checkingAccess = true;
     request.checkAccessBy(handler, () -> context.executor().execute(() -> admitted(context, requestHead)));
   }
@@ -200,10 +200,10 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
     if (closing || !checkingAccess) {
       return;
     }
-    answering = false;
+    responding = false;
     checkingAccess = false;
     accessChecked = true;
-    openAnswer.ended();
+    pendingResponse.ended();
     if (requestHead.expectsContinue() && inbox.isEmpty() && (body == null || body.heldBytes() == 0)) {
       // if the client already sends the body, it does not wait for this
       var _ = context.write(writer.continueResponse());
@@ -225,9 +225,9 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
     head = null;
     body = null;
     accessChecked = false;
-    timer.arrived();
+    timer.stop();
     var request = request(context, whole, content.isTooLong() ? new byte[0] : content.bytes());
-    answering = true;
+    responding = true;
     closing |= draining;
     if (content.isTooLong()) {
       closing = true;
@@ -240,53 +240,54 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
   }
 
   /** Sends an error and closes the connection, because the following bytes cannot be parsed. */
-  private void refuse(ChannelHandlerContext context, Answer answer) {
-    timer.arrived();
+  private void refuse(ChannelHandlerContext context, BufferedResponse response) {
+    timer.stop();
     closing = true;
-    writer.write(context, answer, null, true);
+    writer.write(context, response, null, true);
     LingeringClose.close(context);
   }
 
   /** Runs {@code then} if the client disconnects before the current request has its response. */
   void runOnDisconnect(Runnable then) {
-    openAnswer.onDisconnect(then);
+    pendingResponse.onDisconnect(then);
   }
 
   /** Writes the complete response to the current request. */
-  void answered(ChannelHandlerContext context, RequestHead request, Answer answer) {
+  void writeResponse(ChannelHandlerContext context, RequestHead request, BufferedResponse response) {
     closing |= checkingAccess || !request.keepsAlive();
-    writer.write(context, answer, request, closing);
-    if (answer.body().length > HttpLimits.UNFLUSHED_BYTES_MAX) {
+    writer.write(context, response, request, closing);
+    if (response.body().length > HttpLimits.UNFLUSHED_BYTES_MAX) {
       context.flush(); // only then is it known whether the client reads
     }
     proceed(context);
   }
 
   /** Writes the head of a streamed response. */
-  void streamed(ChannelHandlerContext context, RequestHead request, Answer answer, LoopStream pieces, boolean finite) {
+  void beginStream(ChannelHandlerContext context, RequestHead request, BufferedResponse response,
+      EventLoopResponseStream stream, boolean finite) {
     if (!context.channel().isActive() || (draining && !finite)) {
       var _ = context.close();
-      pieces.leave();
+      stream.clientDisconnected();
       return;
     }
-    openAnswer.streamed(pieces, finite);
+    pendingResponse.streamed(stream, finite);
     requestMemory.dispatched(request, 0);
-    var _ = requestMemory.count(null, inbox.size());
+    var _ = requestMemory.charge(null, inbox.size());
     closing |= checkingAccess || !request.keepsAlive() || request.isHttp10();
-    writer.begin(context, answer, request, closing);
+    writer.begin(context, response, request, closing);
   }
 
   /** Continues after the end of a streamed response has been written. */
-  void ended(ChannelHandlerContext context) {
+  void streamEnded(ChannelHandlerContext context) {
     proceed(context);
     context.flush();
   }
 
   /** Continues with the next request, or closes the connection once everything written has been sent. */
   private void proceed(ChannelHandlerContext context) {
-    openAnswer.ended();
-    answering = false;
-    requestMemory.answered();
+    pendingResponse.ended();
+    responding = false;
+    requestMemory.responded();
     if (!closing) {
       trackedConnection.becameIdle();
       advance(context);

@@ -1,9 +1,9 @@
 package dev.keelson.serving.http.h1;
 
-import dev.keelson.serving.http.Answer;
-import dev.keelson.serving.http.AnswerStream;
-import dev.keelson.serving.http.LoopStream;
+import dev.keelson.serving.http.BufferedResponse;
+import dev.keelson.serving.http.EventLoopResponseStream;
 import dev.keelson.serving.http.Replier;
+import dev.keelson.serving.http.ResponseStream;
 import dev.keelson.serving.http.Tunnel;
 import dev.keelson.serving.http.WebSocket;
 import dev.keelson.serving.http.h1.syntax.RequestHead;
@@ -14,35 +14,35 @@ import java.util.concurrent.RejectedExecutionException;
 record Http1Replier(Http1Connection connection, ChannelHandlerContext context, RequestHead request) implements Replier {
   /** On the event loop, the response is flushed together with the others of the same read. */
   @Override
-  public void reply(Answer answer) {
+  public void reply(BufferedResponse response) {
     if (context.executor().inEventLoop()) {
-      connection.answered(context, request, answer);
+      connection.writeResponse(context, request, response);
     } else {
-      later(() -> {
-        connection.answered(context, request, answer);
+      post(() -> {
+        connection.writeResponse(context, request, response);
         context.flush();
       });
     }
   }
 
   @Override
-  public AnswerStream begin(Answer head, boolean finite) {
-    var begun = new LoopStream(
-        context.executor(), new Http1Outlet(context, request, () -> connection.ended(context)));
-    later(() -> connection.streamed(context, request, head, begun, finite));
+  public ResponseStream begin(BufferedResponse head, boolean finite) {
+    var begun = new EventLoopResponseStream(
+        context.executor(), new Http1BodySink(context, request, () -> connection.streamEnded(context)));
+    post(() -> connection.beginStream(context, request, head, begun, finite));
     return begun;
   }
 
   @Override
-  public void onDisconnect(Runnable gone) {
+  public void onDisconnect(Runnable disconnected) {
     if (context.executor().inEventLoop()) {
-      connection.runOnDisconnect(gone);
+      connection.runOnDisconnect(disconnected);
     } else {
-      later(() -> {
+      post(() -> {
         if (context.channel().isActive()) {
-          connection.runOnDisconnect(gone);
+          connection.runOnDisconnect(disconnected);
         } else {
-          gone.run();
+          disconnected.run();
         }
       });
     }
@@ -59,20 +59,20 @@ record Http1Replier(Http1Connection connection, ChannelHandlerContext context, R
   }
 
   @Override
-  public Tunnel upgrade(Answer head) {
+  public Tunnel upgrade(BufferedResponse head) {
     var tunnel = new Http1Tunnel(context.channel());
-    later(() -> connection.upgrade().toTunnel(context, head, tunnel));
+    post(() -> connection.upgrade().toTunnel(context, head, tunnel));
     return tunnel;
   }
 
   @Override
-  public WebSocket openWebSocket(Answer head) {
+  public WebSocket openWebSocket(BufferedResponse head) {
     var socket = connection.socket(context);
-    later(() -> connection.upgrade().toWebSocket(context, head, socket));
+    post(() -> connection.upgrade().toWebSocket(context, head, socket));
     return socket;
   }
 
-  private void later(Runnable task) {
+  private void post(Runnable task) {
     try {
       context.executor().execute(task);
     } catch (RejectedExecutionException _) {

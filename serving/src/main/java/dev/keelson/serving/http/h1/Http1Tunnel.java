@@ -34,26 +34,26 @@ final class Http1Tunnel extends ChannelInboundHandlerAdapter implements Tunnel {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    var piece = (ByteBuf) message;
+    var chunk = (ByteBuf) message;
     try {
-      if (piece.isReadable() && !closed.get()) {
-        var bytes = new byte[piece.readableBytes()];
-        piece.readBytes(bytes);
+      if (chunk.isReadable() && !closed.get()) {
+        var bytes = new byte[chunk.readableBytes()];
+        chunk.readBytes(bytes);
         arrived.add(bytes);
       }
     } finally {
-      piece.release();
+      chunk.release();
     }
   }
 
   /** Ends the input stream. */
-  void left() {
+  void endInput() {
     arrived.add(END);
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    left();
+    endInput();
     context.fireChannelInactive();
   }
 
@@ -67,7 +67,7 @@ final class Http1Tunnel extends ChannelInboundHandlerAdapter implements Tunnel {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    BrokenConnection.hangUp(context, cause);
+    BrokenConnection.close(context, cause);
   }
 
   @Override
@@ -86,7 +86,7 @@ final class Http1Tunnel extends ChannelInboundHandlerAdapter implements Tunnel {
     if (closed.getAndSet(true)) {
       return;
     }
-    left();
+    endInput();
     try {
       channel.eventLoop().execute(this::linger);
     } catch (RejectedExecutionException _) {
@@ -97,15 +97,15 @@ final class Http1Tunnel extends ChannelInboundHandlerAdapter implements Tunnel {
   private void linger() {
     var context = channel.pipeline().context(this);
     if (context != null && channel.isActive()) {
-      LingeringClose.closeAfterClient(context, HttpLimits.TUNNEL_LINGERING_MAX);
+      LingeringClose.closeAfterClient(context, HttpLimits.TUNNEL_LINGER_TIMEOUT);
     }
   }
 
   /** Only the reading thread uses it. */
   private final class Input extends InputStream {
-    private byte[] piece = END;
+    private byte[] chunk = END;
     private int next;
-    private boolean over;
+    private boolean finished;
 
     @Override
     public int read() throws IOException {
@@ -118,30 +118,30 @@ final class Http1Tunnel extends ChannelInboundHandlerAdapter implements Tunnel {
       if (length == 0) {
         return 0; // a client that has received everything must not wait for more
       }
-      if (next == piece.length && !more()) {
+      if (next == chunk.length && !fill()) {
         return -1;
       }
-      int taken = Math.min(length, piece.length - next);
-      System.arraycopy(piece, next, into, offset, taken);
+      int taken = Math.min(length, chunk.length - next);
+      System.arraycopy(chunk, next, into, offset, taken);
       next += taken;
       return taken;
     }
 
-    private boolean more() throws IOException {
-      if (over) {
+    private boolean fill() throws IOException {
+      if (finished) {
         return false;
       }
       try {
         if (arrived.isEmpty()) { // With TLS, one read delivers several pieces.
           channel.read();
         }
-        piece = arrived.take();
+        chunk = arrived.take();
         next = 0;
-        over = piece.length == 0;
-        return !over;
-      } catch (InterruptedException hurried) {
+        finished = chunk.length == 0;
+        return !finished;
+      } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
-        throw new IOException("interrupted", hurried);
+        throw new IOException("interrupted", interrupted);
       }
     }
   }
@@ -160,9 +160,9 @@ final class Http1Tunnel extends ChannelInboundHandlerAdapter implements Tunnel {
       var sent = channel.writeAndFlush(Unpooled.copiedBuffer(from, offset, length));
       try {
         sent.await();
-      } catch (InterruptedException hurried) {
+      } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
-        throw new IOException("interrupted", hurried);
+        throw new IOException("interrupted", interrupted);
       }
       if (!sent.isSuccess()) {
         throw new IOException("the client has disconnected", sent.cause());

@@ -1,36 +1,36 @@
 package dev.keelson.serving.http.h1;
 
-import dev.keelson.serving.http.Answer;
-import dev.keelson.serving.http.connection.ArrivalTimer;
-import dev.keelson.serving.http.h1.syntax.Inbox;
+import dev.keelson.serving.http.BufferedResponse;
+import dev.keelson.serving.http.connection.RequestReadTimer;
+import dev.keelson.serving.http.h1.syntax.InputBuffer;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 
 /** Sends 101 Switching Protocols on the event loop, and hands the connection and its unread bytes to a new handler. */
-record Http1Upgrade(Inbox inbox, Http1Writer writer, RequestMemory requestMemory) {
+record Http1Upgrade(InputBuffer inbox, Http1Writer writer, RequestMemory requestMemory) {
   /** From here on, the socket is read when the tunnel asks for data. */
-  void toTunnel(ChannelHandlerContext context, Answer answer, Http1Tunnel tunnel) {
+  void toTunnel(ChannelHandlerContext context, BufferedResponse response, Http1Tunnel tunnel) {
     if (!context.channel().isActive()) {
-      tunnel.left(); // the pipeline is already closed
+      tunnel.endInput(); // the pipeline is already closed
       return;
     }
     requestMemory.release();
-    context.pipeline().remove(ArrivalTimer.class);
-    replace(context, answer, () -> context.pipeline().addLast(tunnel));
+    context.pipeline().remove(RequestReadTimer.class);
+    replace(context, response, () -> context.pipeline().addLast(tunnel));
   }
 
   /** The request's memory stays counted until the end, and the client's messages are counted in addition. */
-  void toWebSocket(ChannelHandlerContext context, Answer answer, Http1WebSocket socket) {
+  void toWebSocket(ChannelHandlerContext context, BufferedResponse response, Http1WebSocket socket) {
     if (!context.channel().isActive()) {
-      socket.left();
+      socket.onDisconnected();
       return;
     }
-    replace(context, answer, socket::open);
+    replace(context, response, socket::open);
   }
 
-  private void replace(ChannelHandlerContext context, Answer answer, Runnable addSuccessor) {
+  private void replace(ChannelHandlerContext context, BufferedResponse response, Runnable addSuccessor) {
     context.channel().config().setAutoRead(false);
-    writer.upgrade(context, answer);
+    writer.upgrade(context, response);
     addSuccessor.run();
     if (!inbox.isEmpty()) {
       context.fireChannelRead(Unpooled.wrappedBuffer(inbox.rest()));

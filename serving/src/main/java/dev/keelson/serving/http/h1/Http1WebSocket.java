@@ -1,12 +1,12 @@
 package dev.keelson.serving.http.h1;
 
-import dev.keelson.serving.http.AnswerStream;
+import dev.keelson.serving.http.EventLoopResponseStream;
 import dev.keelson.serving.http.Handshake;
-import dev.keelson.serving.http.LoopStream;
+import dev.keelson.serving.http.ResponseStream;
 import dev.keelson.serving.http.WebSocket;
-import dev.keelson.serving.http.connection.ArrivalTimer;
 import dev.keelson.serving.http.connection.BrokenConnection;
 import dev.keelson.serving.http.connection.Drain;
+import dev.keelson.serving.http.connection.RequestReadTimer;
 import dev.keelson.serving.http.connection.TrackedConnection;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -37,30 +37,30 @@ import org.jspecify.annotations.Nullable;
 final class Http1WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> implements WebSocket {
   private final Channel channel;
   private final int messageBytesMax;
-  private final ArrivalTimer timer;
+  private final RequestReadTimer timer;
   private final RequestMemory requestMemory;
   private final TrackedConnection trackedConnection;
-  private final LoopStream answers;
+  private final EventLoopResponseStream responseStream;
   private final Decoder decoder;
   /** Collects the frames of a fragmented message. It is replaced after each message, to free its memory. */
-  private ByteArrayOutputStream begun = new ByteArrayOutputStream(0);
+  private ByteArrayOutputStream fragments = new ByteArrayOutputStream(0);
   private @Nullable Consumer<byte[]> consumer;
   /** A frame that arrived before a message was requested. Until one is, nothing more is read. */
-  private @Nullable WebSocketFrame early;
+  private @Nullable WebSocketFrame pendingFrame;
   /** The size of the last complete message, which counts until the next one is requested. */
-  private int takenBytes;
+  private int lastMessageBytes;
   /** Whether the last text message is incomplete. */
-  private boolean unended;
+  private boolean midMessage;
 
   Http1WebSocket(
-      Channel channel, int messageBytesMax, ArrivalTimer timer, RequestMemory requestMemory,
+      Channel channel, int messageBytesMax, RequestReadTimer timer, RequestMemory requestMemory,
       TrackedConnection trackedConnection) {
     this.channel = channel;
     this.messageBytesMax = messageBytesMax;
     this.timer = timer;
     this.requestMemory = requestMemory;
     this.trackedConnection = trackedConnection;
-    this.answers = new LoopStream(channel.eventLoop(), new Outlet());
+    this.responseStream = new EventLoopResponseStream(channel.eventLoop(), new FrameSink());
     this.decoder = new Decoder(messageBytesMax);
   }
 
@@ -71,7 +71,7 @@ final class Http1WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> i
   void open() {
     channel.pipeline().addLast(new WebSocket13FrameEncoder(false), decoder, new FlowControlHandler(), this);
     trackedConnection.becameIdle(); // a client that has not sent a message loses nothing
-    readOn();
+    readMore();
   }
 
   // ---- from the client
@@ -95,12 +95,12 @@ final class Http1WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> i
       return waitingBytes;
     }
 
-    void waits(WebSocketFrame frame) {
+    void countQueued(WebSocketFrame frame) {
       waitingBytes += bytes(frame);
     }
 
     /** Stops counting a frame that has left the queue. */
-    void handedOut(WebSocketFrame frame) {
+    void countDequeued(WebSocketFrame frame) {
       waitingBytes -= bytes(frame);
     }
 
@@ -112,21 +112,21 @@ final class Http1WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> i
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws Exception {
       super.decode(context, in, out);
       if (!out.isEmpty() && out.getLast() instanceof WebSocketFrame frame) {
-        waits(frame);
+        countQueued(frame);
       }
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext context, Object piece) throws Exception {
-      super.channelRead(context, piece);
-      var _ = measure(context);
+    public void channelRead(ChannelHandlerContext context, Object chunk) throws Exception {
+      super.channelRead(context, chunk);
+      var _ = updateBudget(context);
     }
 
     /** Also runs after reads that contain only TLS records, such as key updates, which must not start the timer. */
     @Override
     public void channelReadComplete(ChannelHandlerContext context) throws Exception {
       super.channelReadComplete(context);
-      var _ = measure(context);
+      var _ = updateBudget(context);
     }
   }
 
@@ -136,16 +136,16 @@ final class Http1WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> i
    *
    * @return false if the limit is exceeded; the connection is then closed with an error
    */
-  private boolean measure(ChannelHandlerContext context) {
-    int bytes = decoder.heldBytes() + begun.size();
-    if (bytes > 0 && early == null) {
+  private boolean updateBudget(ChannelHandlerContext context) {
+    int bytes = decoder.heldBytes() + fragments.size();
+    if (bytes > 0 && pendingFrame == null) {
       timer.start(context);
     } else {
-      timer.arrived();
+      timer.stop();
     }
-    boolean fits = requestMemory.count(null, bytes + decoder.waitingBytes() + takenBytes);
+    boolean fits = requestMemory.charge(null, bytes + decoder.waitingBytes() + lastMessageBytes);
     if (!fits) {
-      echoClose(new CloseWebSocketFrame(WebSocketCloseStatus.TRY_AGAIN_LATER));
+      closeWith(new CloseWebSocketFrame(WebSocketCloseStatus.TRY_AGAIN_LATER));
     }
     return fits;
   }
@@ -154,11 +154,11 @@ final class Http1WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> i
   public void next(Consumer<byte[]> then) {
     channel.eventLoop().execute(() -> {
       consumer = then;
-      takenBytes = 0;
+      lastMessageBytes = 0;
       var context = channel.pipeline().context(FlowControlHandler.class);
-      var first = early;
-      if (context != null && measure(context) && first != null) {
-        early = null;
+      var first = pendingFrame;
+      if (context != null && updateBudget(context) && first != null) {
+        pendingFrame = null;
         context.fireChannelRead(first);
       }
     });
@@ -166,107 +166,107 @@ final class Http1WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> i
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
-    decoder.handedOut(frame);
+    decoder.countDequeued(frame);
     switch (frame) {
-      case CloseWebSocketFrame close -> echoClose(close.retain());
+      case CloseWebSocketFrame close -> closeWith(close.retain());
       // Read on only after the pong is sent, or a client that never reads would fill the memory with pongs.
       case PingWebSocketFrame ping ->
-          channel.writeAndFlush(new PongWebSocketFrame(ping.content().retain())).addListener(_ -> readOn());
-      case PongWebSocketFrame _ -> readOn();
+          channel.writeAndFlush(new PongWebSocketFrame(ping.content().retain())).addListener(_ -> readMore());
+      case PongWebSocketFrame _ -> readMore();
       case WebSocketFrame _ when consumer == null -> {
-        decoder.waits(frame);
-        early = frame.retain();
-        var _ = measure(context); // while nothing is read, the client cannot be late
+        decoder.countQueued(frame);
+        pendingFrame = frame.retain();
+        var _ = updateBudget(context); // while nothing is read, the client cannot be late
       }
       default -> take(context, frame);
     }
   }
 
   /** Requests the next read in a separate task, because a request made during a read counts as part of that read. */
-  private void readOn() {
+  private void readMore() {
     channel.eventLoop().execute(channel::read);
   }
 
   private void take(ChannelHandlerContext context, WebSocketFrame frame) {
-    if (frame.content().readableBytes() > messageBytesMax - begun.size()) {
-      echoClose(new CloseWebSocketFrame(WebSocketCloseStatus.MESSAGE_TOO_BIG));
+    if (frame.content().readableBytes() > messageBytesMax - fragments.size()) {
+      closeWith(new CloseWebSocketFrame(WebSocketCloseStatus.MESSAGE_TOO_BIG));
       return;
     }
-    begun.writeBytes(ByteBufUtil.getBytes(frame.content()));
+    fragments.writeBytes(ByteBufUtil.getBytes(frame.content()));
     if (!frame.isFinalFragment()) {
-      if (measure(context)) {
-        readOn();
+      if (updateBudget(context)) {
+        readMore();
       }
       return;
     }
     var to = Objects.requireNonNull(consumer, "a message was read before a consumer was set");
-    var message = begun.toByteArray();
-    begun = new ByteArrayOutputStream(0);
+    var message = fragments.toByteArray();
+    fragments = new ByteArrayOutputStream(0);
     consumer = null;
-    takenBytes = message.length;
-    if (measure(context)) {
+    lastMessageBytes = message.length;
+    if (updateBudget(context)) {
       trackedConnection.requestStarted();
-      readOn(); // pings and the close frame may come at any time
+      readMore(); // pings and the close frame may come at any time
       to.accept(message);
     }
   }
 
   /** Releases the memory after the client has disconnected. */
-  void left() {
+  void onDisconnected() {
     requestMemory.release();
-    if (early != null) {
-      early.release();
-      early = null;
+    if (pendingFrame != null) {
+      pendingFrame.release();
+      pendingFrame = null;
     }
-    answers.leave();
+    responseStream.clientDisconnected();
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    left();
+    onDisconnected();
     context.fireChannelInactive();
   }
 
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
     if (event instanceof Drain) {
-      echoClose(new CloseWebSocketFrame(WebSocketCloseStatus.ENDPOINT_UNAVAILABLE));
+      closeWith(new CloseWebSocketFrame(WebSocketCloseStatus.ENDPOINT_UNAVAILABLE));
     }
     super.userEventTriggered(context, event);
   }
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    BrokenConnection.hangUp(context, cause);
+    BrokenConnection.close(context, cause);
   }
 
-  private void echoClose(CloseWebSocketFrame reason) {
+  private void closeWith(CloseWebSocketFrame reason) {
     channel.writeAndFlush(reason).addListener(ChannelFutureListener.CLOSE);
   }
 
   // ---- to the client
 
   @Override
-  public AnswerStream answers() {
-    return answers;
+  public ResponseStream responses() {
+    return responseStream;
   }
 
-  private final class Outlet implements LoopStream.Outlet {
+  private final class FrameSink implements EventLoopResponseStream.Sink {
     @Override
-    public ChannelFuture write(byte[] piece) {
-      boolean ends = piece.length > 0 && piece[piece.length - 1] == '\n';
-      var text = Unpooled.wrappedBuffer(piece, 0, ends ? piece.length - 1 : piece.length);
-      var frame = unended ? new ContinuationWebSocketFrame(ends, 0, text) : new TextWebSocketFrame(ends, 0, text);
-      unended = !ends;
+    public ChannelFuture write(byte[] chunk) {
+      boolean ends = chunk.length > 0 && chunk[chunk.length - 1] == '\n';
+      var text = Unpooled.wrappedBuffer(chunk, 0, ends ? chunk.length - 1 : chunk.length);
+      var frame = midMessage ? new ContinuationWebSocketFrame(ends, 0, text) : new TextWebSocketFrame(ends, 0, text);
+      midMessage = !ends;
       return channel.writeAndFlush(frame);
     }
 
     @Override
     public void end() {
-      if (unended) {
+      if (midMessage) {
         var _ = channel.write(new ContinuationWebSocketFrame(true, 0, Unpooled.EMPTY_BUFFER));
       }
-      echoClose(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE));
+      closeWith(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dev.keelson.serving.http.h1;
 
-import dev.keelson.serving.http.Answer;
+import dev.keelson.serving.http.BufferedResponse;
 import dev.keelson.serving.http.HttpLimits;
-import dev.keelson.serving.http.h1.syntax.AnswerHead;
 import dev.keelson.serving.http.h1.syntax.RequestHead;
+import dev.keelson.serving.http.h1.syntax.ResponseHeadEncoder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
@@ -35,26 +35,26 @@ public final class Http1Writer {
   }
 
   /** Writes the head of a streamed response. For an HTTP/1.0 client, closing the connection ends the body. */
-  void begin(ChannelHandlerContext context, Answer answer, RequestHead request, boolean closing) {
-    var head = head(answer).line(date.now().line());
+  void begin(ChannelHandlerContext context, BufferedResponse response, RequestHead request, boolean closing) {
+    var head = head(response).line(date.now().line());
     if (closing) {
       head.closing();
     }
-    if (Http1Outlet.isChunked(request)) {
+    if (Http1BodySink.isChunked(request)) {
       head.chunked();
     }
     var _ = context.writeAndFlush(head.end(context.alloc(), NOTHING), context.voidPromise());
   }
 
   /** Writes a 101 response, which has neither Date nor Content-Length. */
-  void upgrade(ChannelHandlerContext context, Answer answer) {
-    var head = head(answer);
+  void upgrade(ChannelHandlerContext context, BufferedResponse response) {
+    var head = head(response);
     var _ = context.writeAndFlush(head.end(context.alloc(), NOTHING), context.voidPromise());
   }
 
-  private static AnswerHead head(Answer answer) {
-    var head = new AnswerHead(answer.status());
-    var headers = answer.headers();
+  private static ResponseHeadEncoder head(BufferedResponse response) {
+    var head = new ResponseHeadEncoder(response.status());
+    var headers = response.headers();
     for (int at = 0; at < headers.size(); at++) {
       head.line(headers.get(at).line());
     }
@@ -67,15 +67,15 @@ public final class Http1Writer {
    * @param request null if it was invalid
    * @param closing whether the response announces that the connection will be closed
    */
-  void write(ChannelHandlerContext context, Answer answer, @Nullable RequestHead request, boolean closing) {
-    var head = head(answer);
-    var body = answer.body();
+  void write(ChannelHandlerContext context, BufferedResponse response, @Nullable RequestHead request, boolean closing) {
+    var head = head(response);
+    var body = response.body();
     if (request != null) { // like Go's server, omit the date for an invalid request
       head.line(date.now().line());
     }
-    boolean chunked = !answer.isCounted() && request != null && Http1Outlet.isChunked(request);
-    boolean counted = answer.isCounted() || request == null || request.isHttp10();
-    if (counted && !hasNoBody(answer.status())) {
+    boolean chunked = !response.sendsContentLength() && request != null && Http1BodySink.isChunked(request);
+    boolean counted = response.sendsContentLength() || request == null || request.isHttp10();
+    if (counted && !hasNoBody(response.status())) {
       head.length(body.length);
     }
     if (closing) {
@@ -86,20 +86,20 @@ public final class Http1Writer {
     if (chunked) {
       head.chunked();
     }
-    if (hasNoBody(answer.status()) || (request != null && request.isHead())) {
+    if (hasNoBody(response.status()) || (request != null && request.isHead())) {
       var _ = context.write(head.end(context.alloc(), NOTHING), context.voidPromise());
     } else if (body.length <= BODY_BYTES_COPIED_MAX) {
       var _ = context.write(
           chunked ? head.endChunked(context.alloc(), body) : head.end(context.alloc(), body), context.voidPromise());
     } else {
       var _ = context.write(head.end(context.alloc(), NOTHING), context.voidPromise());
-      write(context, chunked ? Http1Outlet.onlyChunk(body) : Unpooled.wrappedBuffer(body));
+      write(context, chunked ? Http1BodySink.onlyChunk(body) : Unpooled.wrappedBuffer(body));
     }
   }
 
   private static void write(ChannelHandlerContext context, ByteBuf body) {
-    while (body.readableBytes() > HttpLimits.PIECE_BYTES) {
-      var _ = context.write(body.readRetainedSlice(HttpLimits.PIECE_BYTES), context.voidPromise());
+    while (body.readableBytes() > HttpLimits.WRITE_CHUNK_BYTES) {
+      var _ = context.write(body.readRetainedSlice(HttpLimits.WRITE_CHUNK_BYTES), context.voidPromise());
     }
     var _ = context.write(body, context.voidPromise());
   }

@@ -1,7 +1,7 @@
 package dev.keelson.serving.http.h1;
 
 import dev.keelson.serving.http.HttpLimits;
-import dev.keelson.serving.http.connection.ArrivalTimer;
+import dev.keelson.serving.http.connection.RequestReadTimer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -25,9 +25,9 @@ final class LingeringClose extends ChannelInboundHandlerAdapter {
     if (!context.channel().isActive()) {
       return; // the client cannot receive the response any more, and the pipeline is empty
     }
-    context.pipeline().remove(ArrivalTimer.class);
+    context.pipeline().remove(RequestReadTimer.class);
     context.pipeline().addBefore(context.name(), null, new LingeringClose());
-    closeAfterClient(context, HttpLimits.LINGERING_MAX);
+    closeAfterClient(context, HttpLimits.LINGER_TIMEOUT);
   }
 
   /** Ends the output, and closes when the client does or the time is over. The caller discards what arrives. */

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /** Charges the requests of one HTTP/1.1 connection to the server's memory budget. Only its event loop uses it. */
 final class RequestMemory {
   private final RequestBudget budget;
-  private long underWay;
-  private long counted;
+  private long inFlightBytes;
+  private long chargedBytes;
 
   RequestMemory(RequestBudget budget) {
     this.budget = budget;
@@ -17,11 +17,11 @@ final class RequestMemory {
 
   /** Records the size of a request whose response is pending or being streamed. */
   void dispatched(RequestHead head, int bodyBytes) {
-    underWay = headBytes(head) + bodyBytes;
+    inFlightBytes = headBytes(head) + bodyBytes;
   }
 
-  void answered() {
-    underWay = 0;
+  void responded() {
+    inFlightBytes = 0;
   }
 
   /**
@@ -30,19 +30,19 @@ final class RequestMemory {
    *
    * @return false if the budget is exceeded
    */
-  boolean count(@Nullable RequestHead begun, long arrivedBytes) {
-    return count(underWay + (begun == null ? 0 : headBytes(begun)) + arrivedBytes);
+  boolean charge(@Nullable RequestHead begun, long arrivedBytes) {
+    return charge(inFlightBytes + (begun == null ? 0 : headBytes(begun)) + arrivedBytes);
   }
 
   /** Releases everything, after the connection has closed or become a tunnel. */
   void release() {
-    underWay = 0;
-    var _ = count(0);
+    inFlightBytes = 0;
+    var _ = charge(0);
   }
 
-  private boolean count(long now) {
-    long more = now - counted;
-    counted = now;
+  private boolean charge(long now) {
+    long more = now - chargedBytes;
+    chargedBytes = now;
     return more == 0 || budget.take(more, now);
   }
 

@@ -17,23 +17,23 @@ public final class ConnectionBudget {
   private final AtomicLong outboxBytes = new AtomicLong();
   private final ReservationQueue.Share largeRequests = new ReservationQueue.Share();
   private final Queue<Runnable> waiting = new ArrayDeque<>(0);
-  private long answerBytes;
+  private long unreadResponseBytes;
   private final RequestBudget requestBudget;
   private final OutboxBudget outboxBudget;
-  private final Runnable begun;
+  private final Runnable onIncomplete;
   private long unfinishedBytes;
-  private boolean taking;
+  private boolean resuming;
   private boolean closed;
 
   /** The callback runs when the connection gets its first incomplete request, and possibly for later ones. */
-  ConnectionBudget(RequestBudget requestBudget, OutboxBudget outboxBudget, Runnable begun) {
+  ConnectionBudget(RequestBudget requestBudget, OutboxBudget outboxBudget, Runnable onIncomplete) {
     this.outboxBudget = outboxBudget;
     this.requestBudget = requestBudget;
-    this.begun = begun;
+    this.onIncomplete = onIncomplete;
   }
 
   /** Adds to the unsent bytes of the connection's streams, or subtracts if negative. Thread-safe. */
-  public void outbox(long moreBytes) {
+  public void addUnsent(long moreBytes) {
     if (outboxBytes.getAndAdd(moreBytes) > CLOSED / 2) {
       outboxBudget.add(moreBytes);
     }
@@ -52,8 +52,8 @@ public final class ConnectionBudget {
   }
 
   /** Runs {@code step}, which starts a request, once the client has read enough of the earlier responses. */
-  public void whenAnswersAreRead(Runnable step) {
-    if (answersAreRead()) {
+  public void whenResponsesAreRead(Runnable step) {
+    if (responsesAreRead()) {
       step.run();
     } else {
       waiting.add(step);
@@ -61,30 +61,30 @@ public final class ConnectionBudget {
   }
 
   /** Counts a response that the client has not read yet. */
-  public void answered(long bytes) {
-    answerBytes += bytes;
+  public void addUnreadResponse(long bytes) {
+    unreadResponseBytes += bytes;
   }
 
   /** Stops counting a response. Must be called when it has been sent or dropped. */
-  public void answerRead(long bytes) {
-    answerBytes -= bytes;
-    if (taking) {
+  public void removeUnreadResponse(long bytes) {
+    unreadResponseBytes -= bytes;
+    if (resuming) {
       return; // a request started by the loop below has completed synchronously
     }
-    taking = true;
-    while (!waiting.isEmpty() && answersAreRead()) {
+    resuming = true;
+    while (!waiting.isEmpty() && responsesAreRead()) {
       waiting.remove().run();
     }
-    taking = false;
+    resuming = false;
   }
 
   /** Adds to the bytes of incomplete requests, or subtracts if negative. Returns false if a limit is exceeded. */
-  public boolean unfinished(long moreBytes) {
+  public boolean addUnfinished(long moreBytes) {
     if (closed) {
       return true;
     }
     if (unfinishedBytes == 0 && moreBytes > 0) {
-      begun.run();
+      onIncomplete.run();
     }
     unfinishedBytes += moreBytes;
     boolean granted = requestBudget.take(moreBytes, unfinishedBytes);
@@ -94,15 +94,15 @@ public final class ConnectionBudget {
   /**
    * Requests memory for a large message from the queue that all connections share.
    *
-   * @param later runs on any thread when the memory is granted, unless it is granted at once
+   * @param onGranted runs on any thread when the memory is granted, unless it is granted at once
    */
-  public ReservationQueue.Reservation reserve(long bytes, Runnable later) {
-    begun.run();
-    return requestBudget.large().reserve(largeRequests, bytes, later);
+  public ReservationQueue.Reservation reserve(long bytes, Runnable onGranted) {
+    onIncomplete.run();
+    return requestBudget.large().reserve(largeRequests, bytes, onGranted);
   }
 
   /** Whether any request is waiting for a memory reservation. */
-  public boolean isMemoryWanted() {
+  public boolean isMemoryContended() {
     return requestBudget.large().isFull();
   }
 
@@ -120,7 +120,7 @@ public final class ConnectionBudget {
     closed = true;
   }
 
-  private boolean answersAreRead() {
-    return answerBytes < Http2Limits.CONNECTION_ANSWER_BYTES_MAX;
+  private boolean responsesAreRead() {
+    return unreadResponseBytes < Http2Limits.CONNECTION_RESPONSE_BYTES_MAX;
   }
 }

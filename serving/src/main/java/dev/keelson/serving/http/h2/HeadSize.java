@@ -10,13 +10,13 @@ import io.netty.handler.codec.http2.Http2Headers;
  */
 public record HeadSize(int waiting, int served) {
   /** Heads up to this size, which is most of them, are charged this much while waiting and nothing afterwards. */
-  private static final int USUAL_BYTES = 2 << 10;
+  private static final int TYPICAL_BYTES = 2 << 10;
   /** The overhead of a header field (RFC 9113, section 10.5.1). */
   private static final int FIELD_BYTES = 32;
 
   /** Returns the charges for a head of this size. */
   public static HeadSize of(int bytes) {
-    return new HeadSize(Math.max(USUAL_BYTES, bytes), bytes <= USUAL_BYTES ? 0 : bytes);
+    return new HeadSize(Math.max(TYPICAL_BYTES, bytes), bytes <= TYPICAL_BYTES ? 0 : bytes);
   }
 
   public static HeadSize of(Http2Headers headers) {

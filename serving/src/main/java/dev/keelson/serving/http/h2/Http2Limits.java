@@ -44,7 +44,7 @@ final class Http2Limits {
    * The unsent unary responses at which a connection stops starting requests. Clients read such responses as they
    * arrive, so only one that reads nothing reaches this limit.
    */
-  static final long CONNECTION_ANSWER_BYTES_MAX = 16L << 20;
+  static final long CONNECTION_RESPONSE_BYTES_MAX = 16L << 20;
 
   /**
    * The bytes of incomplete requests that have no reservation: the initial windows of 3,000 waiting streams. With a

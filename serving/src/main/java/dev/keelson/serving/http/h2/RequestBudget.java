@@ -29,16 +29,16 @@ public final class RequestBudget {
   /**
    * Adds {@code more} bytes, or subtracts if negative. They are counted even if the result is false.
    *
-   * @param own the connection's total, including these bytes
+   * @param connectionBytes the connection's total, including these bytes
    * @return false if that is too much, and the caller must release them
    */
-  public boolean take(long more, long own) {
+  public boolean take(long more, long connectionBytes) {
     long all = bytes.addAndGet(more);
-    return more <= 0 || all <= (own <= SMALL_BYTES ? bytesMax : bytesMax - bytesMax / 4);
+    return more <= 0 || all <= (connectionBytes <= SMALL_BYTES ? bytesMax : bytesMax - bytesMax / 4);
   }
 
   /** Whether memory is so short that idle requests must end. */
-  public boolean isScarce() {
+  public boolean isLow() {
     return bytes.get() > bytesMax / 2;
   }
 

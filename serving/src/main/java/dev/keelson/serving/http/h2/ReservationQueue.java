@@ -34,13 +34,13 @@ public final class ReservationQueue {
   public final class Reservation {
     private final Share share;
     private final long size;
-    private final Runnable later;
+    private final Runnable onGranted;
     private boolean granted;
 
-    private Reservation(Share share, long size, Runnable later) {
+    private Reservation(Share share, long size, Runnable onGranted) {
       this.share = share;
       this.size = size;
-      this.later = later;
+      this.onGranted = onGranted;
     }
 
     public boolean isGranted() {
@@ -51,7 +51,7 @@ public final class ReservationQueue {
 
     /** Releases the memory, or leaves the queue. Call it once. */
     public void release() {
-      leave(this).forEach(next -> next.later.run());
+      releaseAndGrant(this).forEach(next -> next.onGranted.run());
     }
 
     private boolean fitsShare() {
@@ -70,8 +70,8 @@ public final class ReservationQueue {
   }
 
   /** The callback runs on any thread when the memory is granted, unless it is granted at once. */
-  synchronized Reservation reserve(Share share, long size, Runnable later) {
-    var reservation = new Reservation(share, size, later);
+  synchronized Reservation reserve(Share share, long size, Runnable onGranted) {
+    var reservation = new Reservation(share, size, onGranted);
     if (!admit(reservation)) {
       waiting.add(reservation);
     }
@@ -100,7 +100,7 @@ public final class ReservationQueue {
     return full;
   }
 
-  private synchronized List<Reservation> leave(Reservation leaving) {
+  private synchronized List<Reservation> releaseAndGrant(Reservation leaving) {
     if (!waiting.remove(leaving)) {
       bytes -= leaving.size;
       leaving.share.bytes -= leaving.size;
@@ -108,10 +108,10 @@ public final class ReservationQueue {
     full = false;
     leaving.share.full = false;
     var next = new ArrayList<Reservation>();
-    for (var places = waiting.iterator(); places.hasNext() && !full;) {
-      var first = places.next();
+    for (var iterator = waiting.iterator(); iterator.hasNext() && !full;) {
+      var first = iterator.next();
       if (admit(first)) {
-        places.remove();
+        iterator.remove();
         next.add(first);
       }
     }

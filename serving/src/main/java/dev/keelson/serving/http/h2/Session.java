@@ -21,20 +21,20 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP/2 connection: incoming frames arrive through {@link Frames}, outgoing ones are written by the methods here,
- * and flushed once per iteration of the event loop. That loop owns all state.
+ * One HTTP/2 connection: incoming frames arrive through {@link FrameDispatcher}, outgoing ones are written by the
+ * methods here, and flushed once per iteration of the event loop. That loop owns all state.
  */
 public final class Session extends Http2ConnectionHandler {
   private static final long KEEPALIVE_PING = 0x6b_65_65_6c_73_6f_6e_21L;
 
-  private final Frames frames;
+  private final FrameDispatcher frames;
   private final SessionSettings limits;
   private final PingStrikes strikes;
   private final ConnectionBudget budget;
   private final AtomicLong unsentBytes = new AtomicLong();
   private @Nullable ChannelHandlerContext context;
   private @Nullable KeepAlive keepAlive;
-  private @Nullable Future<?> sweep;
+  private @Nullable Future<?> stallCheck;
   private boolean reading;
   private boolean flushing;
 
@@ -47,9 +47,9 @@ public final class Session extends Http2ConnectionHandler {
       StreamRouter router) {
     super(decoder, encoder, settings);
     this.limits = limits;
-    this.budget = new ConnectionBudget(limits.requestBudget(), limits.outboxBudget(), this::sweepLater);
+    this.budget = new ConnectionBudget(limits.requestBudget(), limits.outboxBudget(), this::scheduleStallCheck);
     this.strikes = strikes;
-    this.frames = new Frames(this, router);
+    this.frames = new FrameDispatcher(this, router);
     decoder.frameListener(frames);
   }
 
@@ -96,43 +96,43 @@ public final class Session extends Http2ConnectionHandler {
     if (keepAlive != null) {
       keepAlive.stop();
     }
-    if (sweep != null) {
-      sweep.cancel(false);
+    if (stallCheck != null) {
+      stallCheck.cancel(false);
     }
     super.channelInactive(context);
     budget.close();
   }
 
   /** Starts the timer that all requests of the connection share. Most requests arrive whole, and never need it. */
-  private void sweepLater() {
-    if (sweep == null) {
+  private void scheduleStallCheck() {
+    if (stallCheck == null) {
       long nanos = limits.arrivalMax().toNanos();
-      sweep = context().executor().schedule(this::sweep, nanos, TimeUnit.NANOSECONDS);
+      stallCheck = context().executor().schedule(this::failStalledRequests, nanos, TimeUnit.NANOSECONDS);
     }
   }
 
   /** Fails the requests that began before the timer was set and are arriving too slowly. */
-  private void sweep() {
-    sweep = null;
+  private void failStalledRequests() {
+    stallCheck = null;
     long before = context().executor().ticker().nanoTime() - limits.arrivalMax().toNanos();
-    boolean scarce = limits.requestBudget().isScarce();
+    boolean lowMemory = limits.requestBudget().isLow();
     try {
       connection().forEachActiveStream(stream -> {
         var reader = frames.reader(stream);
         if (reader != null) {
-          reader.failIfStalled(before, scarce);
+          reader.failIfStalled(before, lowMemory);
         }
         return true;
       });
-    } catch (Http2Exception broken) {
-      onError(context(), false, broken);
+    } catch (Http2Exception failure) {
+      onError(context(), false, failure);
     }
     if (budget.hasUnfinished()) {
-      sweepLater();
+      scheduleStallCheck();
     }
   }
 
-  boolean isCrowded() {
+  boolean isUnderPressure() {
     return limits.crowded().getAsBoolean();
   }
 
@@ -163,10 +163,10 @@ public final class Session extends Http2ConnectionHandler {
     return unsentBytes.getAcquire();
   }
 
-  void reset(int streamId, Http2Error why) {
+  void reset(int streamId, Http2Error error) {
     if (connection().stream(streamId) != null) {
       flushSoon();
-      var _ = resetStream(context(), streamId, why.code(), context().newPromise());
+      var _ = resetStream(context(), streamId, error.code(), context().newPromise());
     }
   }
 
@@ -175,8 +175,8 @@ public final class Session extends Http2ConnectionHandler {
       if (bytes > 0 && windows().consumeBytes(stream, bytes)) {
         flushSoon();
       }
-    } catch (Http2Exception broken) {
-      onError(context(), false, broken);
+    } catch (Http2Exception failure) {
+      onError(context(), false, failure);
     }
   }
 
@@ -187,7 +187,7 @@ public final class Session extends Http2ConnectionHandler {
   }
 
   /** Raises the stream's window to its full size, which also returns the withheld bytes. */
-  void widen(Http2Stream stream) {
+  void widenWindow(Http2Stream stream) {
     setWindow(stream, Http2Limits.STREAM_WINDOW_BYTES_ADMITTED);
   }
 
@@ -198,8 +198,8 @@ public final class Session extends Http2ConnectionHandler {
     try {
       windows().incrementWindowSize(stream, bytes - windows().initialWindowSize(stream));
       flushSoon();
-    } catch (Http2Exception broken) {
-      onError(context(), false, broken);
+    } catch (Http2Exception failure) {
+      onError(context(), false, failure);
     }
   }
 
@@ -215,12 +215,12 @@ public final class Session extends Http2ConnectionHandler {
     var reason = ByteBufUtil.writeAscii(context().alloc(), "too_many_pings");
     int last = connection().remote().lastStreamCreated();
     goAway(context(), last, Http2Error.ENHANCE_YOUR_CALM.code(), reason, context().newPromise())
-        .addListener(_ -> hangUp());
+        .addListener(_ -> forceClose());
     context().flush();
   }
 
   /** Closes the connection without Netty's wait for open streams. */
-  private void hangUp() {
+  private void forceClose() {
     var _ = context().close();
   }
 

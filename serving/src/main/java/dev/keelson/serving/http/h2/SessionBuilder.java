@@ -33,7 +33,7 @@ public final class SessionBuilder extends AbstractHttp2ConnectionHandlerBuilder<
     var shares = new UniformStreamByteDistributor(connection);
     shares.minAllocationChunk(Http2Limits.FRAME_BYTES);
     connection.remote().flowController(
-        new DefaultHttp2RemoteFlowController(connection, new SentBytes(shares, strikes)));
+        new DefaultHttp2RemoteFlowController(connection, new PingResettingDistributor(shares, strikes)));
     return connection;
   }
 

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * iteration of the loop, so that several responses share a system call.
  */
 public final class Stream {
-  /** The number of bytes that a client can send before {@link #widen}. */
-  public static final int FIRST_BYTES_MAX = Http2Limits.STREAM_WINDOW_BYTES;
+  /** The number of bytes that a client can send before {@link #widenWindow}. */
+  public static final int INITIAL_WINDOW_BYTES = Http2Limits.STREAM_WINDOW_BYTES;
 
   private final Session session;
   private final Http2Stream stream;
@@ -45,8 +45,8 @@ public final class Stream {
   }
 
   /** Whether slow clients have so much unread data that no response should be produced in advance. */
-  public boolean isCrowded() {
-    return session.isCrowded();
+  public boolean isUnderPressure() {
+    return session.isUnderPressure();
   }
 
   public SocketAddress remoteAddress() {
@@ -79,8 +79,8 @@ public final class Stream {
   }
 
   /** Ends both directions at once. Without effect on a stream that has ended. */
-  public void reset(Http2Error why) {
-    session.reset(stream.id(), why);
+  public void reset(Http2Error error) {
+    session.reset(stream.id(), error);
   }
 
   /** Returns received bytes to the flow control windows of the stream and the connection. */
@@ -88,13 +88,13 @@ public final class Stream {
     session.consumed(stream, bytes);
   }
 
-  /** Returns received bytes to the connection's window only, so this stream stalls until {@link #widen}. */
+  /** Returns received bytes to the connection's window only, so this stream stalls until {@link #widenWindow}. */
   public void withhold(int bytes) {
     session.withhold(stream, bytes);
   }
 
   /** Raises the stream's window from its initial to its full size. */
-  public void widen() {
-    session.widen(stream);
+  public void widenWindow() {
+    session.widenWindow(stream);
   }
 }

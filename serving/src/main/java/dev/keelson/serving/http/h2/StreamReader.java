@@ -10,7 +10,7 @@ public interface StreamReader {
    *
    * @param last whether the client sends nothing after this chunk
    */
-  void received(ByteBuf piece, boolean last);
+  void received(ByteBuf chunk, boolean last);
 
   /** Reports that the stream has ended: normally, by a reset, or with its connection. */
   void closed();
@@ -19,9 +19,9 @@ public interface StreamReader {
    * Fails the stream if its client is too slow to finish a request.
    *
    * @param beforeNanos a time of {@link Stream#nanos}; requests that began later are not checked
-   * @param scarce whether the server is short of memory, so that streams without a first message fail too
+   * @param lowMemory whether the server is short of memory, so that streams without a first message fail too
    */
-  default void failIfStalled(long beforeNanos, boolean scarce) {}
+  default void failIfStalled(long beforeNanos, boolean lowMemory) {}
 
   /** Ends the stream if it is endless, because the server is shutting down. */
   void drain();

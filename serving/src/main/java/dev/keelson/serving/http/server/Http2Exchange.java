@@ -1,19 +1,19 @@
 package dev.keelson.serving.http.server;
 
-import dev.keelson.serving.http.Answer;
-import dev.keelson.serving.http.AnswerStream;
+import dev.keelson.serving.http.BufferedResponse;
 import dev.keelson.serving.http.ClientIdentity;
+import dev.keelson.serving.http.EventLoopResponseStream;
 import dev.keelson.serving.http.HttpHandler;
 import dev.keelson.serving.http.HttpLimits;
-import dev.keelson.serving.http.LoopStream;
 import dev.keelson.serving.http.Replier;
 import dev.keelson.serving.http.Request;
 import dev.keelson.serving.http.RequestTarget;
+import dev.keelson.serving.http.ResponseStream;
 import dev.keelson.serving.http.Tunnel;
 import dev.keelson.serving.http.WebSocket;
 import dev.keelson.serving.http.connection.TrackedConnection;
 import dev.keelson.serving.http.h2.HeadSize;
-import dev.keelson.serving.http.h2.Pace;
+import dev.keelson.serving.http.h2.StallDetector;
 import dev.keelson.serving.http.h2.Stream;
 import dev.keelson.serving.http.h2.StreamReader;
 import io.netty.buffer.ByteBuf;
@@ -38,7 +38,7 @@ final class Http2Exchange implements StreamReader, Replier {
   private final TrackedConnection trackedConnection;
   private final String method;
   private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
-  private final Pace pace = new Pace();
+  private final StallDetector pace = new StallDetector();
   private int servedHeadBytes;
   private int unfinishedBytes;
   private int withheldBytes;
@@ -46,11 +46,11 @@ final class Http2Exchange implements StreamReader, Replier {
   private boolean checkingAccess;
   private boolean accessChecked;
   private boolean refused;
-  private boolean over;
+  private boolean finished;
   private boolean draining;
   private boolean endless;
   private @Nullable Runnable disconnected;
-  private @Nullable LoopStream answer;
+  private @Nullable EventLoopResponseStream response;
 
   Http2Exchange(
       Stream stream, Http2Headers headers, HttpHandler handler, int bodyBytesMax, ClientIdentity clientIdentity,
@@ -74,16 +74,16 @@ final class Http2Exchange implements StreamReader, Replier {
     var head = HeadSize.of(headers);
     servedHeadBytes = head.served();
     unfinishedBytes = last ? head.served() : head.waiting();
-    if (!stream.budget().unfinished(unfinishedBytes)) {
-      write(Answer.refusal(429, "Too Many Requests"));
-    } else if (!last && headers.getLong(HttpHeaderNames.CONTENT_LENGTH, Long.MAX_VALUE) > Stream.FIRST_BYTES_MAX) {
-      stream.widen();
+    if (!stream.budget().addUnfinished(unfinishedBytes)) {
+      write(BufferedResponse.refusal(429, "Too Many Requests"));
+    } else if (!last && headers.getLong(HttpHeaderNames.CONTENT_LENGTH, Long.MAX_VALUE) > Stream.INITIAL_WINDOW_BYTES) {
+      stream.widenWindow();
     }
   }
 
   @Override
-  public void received(ByteBuf piece, boolean last) {
-    int bytes = piece.readableBytes();
+  public void received(ByteBuf chunk, boolean last) {
+    int bytes = chunk.readableBytes();
     pace.received(bytes);
     if (checkingAccess) {
       withheldBytes += bytes;
@@ -91,7 +91,7 @@ final class Http2Exchange implements StreamReader, Replier {
       stream.consumed(bytes);
     }
     arrived |= last;
-    if (over || refused) {
+    if (finished || refused) {
       return;
     }
     if (bytes > bodyBytesMax - body.size()) {
@@ -99,11 +99,11 @@ final class Http2Exchange implements StreamReader, Replier {
       return;
     }
     unfinishedBytes += bytes;
-    if (!stream.budget().unfinished(bytes)) {
-      write(Answer.refusal(429, "Too Many Requests"));
+    if (!stream.budget().addUnfinished(bytes)) {
+      write(BufferedResponse.refusal(429, "Too Many Requests"));
       return;
     }
-    body.writeBytes(ByteBufUtil.getBytes(piece));
+    body.writeBytes(ByteBufUtil.getBytes(chunk));
     if (checkingAccess) {
       return; // admitted() continues
     }
@@ -117,11 +117,11 @@ final class Http2Exchange implements StreamReader, Replier {
   /** Checks access before a large body is read. The stream's window is not renewed meanwhile. */
   private void checkAccess() {
     checkingAccess = true;
-    call(new byte[0]).ifPresent(call -> call.checkAccessBy(handler, () -> later(this::admitted)));
+    call(new byte[0]).ifPresent(call -> call.checkAccessBy(handler, () -> post(this::admitted)));
   }
 
   private void admitted() {
-    if (over || refused || !checkingAccess) {
+    if (finished || refused || !checkingAccess) {
       return;
     }
     checkingAccess = false;
@@ -135,22 +135,22 @@ final class Http2Exchange implements StreamReader, Replier {
   }
 
   @Override
-  public void failIfStalled(long beforeNanos, boolean scarce) {
-    if (!arrived && !checkingAccess && pace.isLate(stream.nanos(), beforeNanos, scarce)) {
-      write(Answer.refusal(408, "Request Timeout"));
+  public void failIfStalled(long beforeNanos, boolean lowMemory) {
+    if (!arrived && !checkingAccess && pace.isStalled(stream.nanos(), beforeNanos, lowMemory)) {
+      write(BufferedResponse.refusal(408, "Request Timeout"));
     }
   }
 
   @Override
   public void closed() {
-    if (!over && disconnected != null) {
+    if (!finished && disconnected != null) {
       disconnected.run();
     }
-    over = true;
-    forget();
-    if (answer != null) {
-      answer.leave();
-      answer = null;
+    finished = true;
+    releaseBody();
+    if (response != null) {
+      response.clientDisconnected();
+      response = null;
     }
   }
 
@@ -158,15 +158,15 @@ final class Http2Exchange implements StreamReader, Replier {
   @Override
   public void drain() {
     draining = true;
-    if (answer != null && endless) {
+    if (response != null && endless) {
       stream.reset(Http2Error.CANCEL);
     }
   }
 
   /** Runs the handler once the client has read enough of the earlier responses. */
   private void handle() {
-    stream.budget().whenAnswersAreRead(() -> {
-      if (!over) {
+    stream.budget().whenResponsesAreRead(() -> {
+      if (!finished) {
         call(body.toByteArray()).ifPresent(call -> call.handleBy(handler));
       }
     });
@@ -175,7 +175,7 @@ final class Http2Exchange implements StreamReader, Replier {
   /** Rejects a body that is too large at once, and drops the rest of it. */
   private void refuseBody() {
     refused = true;
-    forget();
+    releaseBody();
     call(new byte[0]).ifPresent(call -> call.refuseBodyBy(handler));
   }
 
@@ -185,30 +185,30 @@ final class Http2Exchange implements StreamReader, Replier {
       var target = RequestTarget.parse(String.valueOf(headers.path()));
       return Optional.of(new Request(method, target, new Http2RequestHeaders(headers), body, clientIdentity, this));
     } catch (IllegalArgumentException _) {
-      write(Answer.refusal(400, "Bad Request"));
+      write(BufferedResponse.refusal(400, "Bad Request"));
       return Optional.empty();
     }
   }
 
   @Override
-  public void reply(Answer answer) {
+  public void reply(BufferedResponse response) {
     if (stream.loop().inEventLoop()) {
-      write(answer);
+      write(response);
     } else {
-      later(() -> write(answer));
+      post(() -> write(response));
     }
   }
 
   @Override
-  public AnswerStream begin(Answer head, boolean finite) {
-    var begun = new LoopStream(stream.loop(), new Outlet());
-    later(() -> {
-      if (over) {
-        begun.leave();
+  public ResponseStream begin(BufferedResponse head, boolean finite) {
+    var begun = new EventLoopResponseStream(stream.loop(), new DataSink());
+    post(() -> {
+      if (finished) {
+        begun.clientDisconnected();
       } else {
-        answer = begun;
+        response = begun;
         disconnected = null;
-        forget();
+        releaseBody();
         var _ = stream.writeHeaders(Http2ResponseHeaders.ofStream(head), false);
         endless = !finite;
         if (draining) {
@@ -224,8 +224,8 @@ final class Http2Exchange implements StreamReader, Replier {
     if (stream.loop().inEventLoop()) {
       disconnected = then;
     } else {
-      later(() -> {
-        if (over) {
+      post(() -> {
+        if (finished) {
           then.run();
         } else {
           disconnected = then;
@@ -246,25 +246,25 @@ final class Http2Exchange implements StreamReader, Replier {
   }
 
   @Override
-  public Tunnel upgrade(Answer head) {
+  public Tunnel upgrade(BufferedResponse head) {
     throw new UnsupportedOperationException("HTTP/2 streams cannot be upgraded");
   }
 
   @Override
-  public WebSocket openWebSocket(Answer head) {
+  public WebSocket openWebSocket(BufferedResponse head) {
     throw new UnsupportedOperationException("HTTP/2 streams cannot be upgraded");
   }
 
-  private final class Outlet implements LoopStream.Outlet {
+  private final class DataSink implements EventLoopResponseStream.Sink {
     @Override
-    public ChannelFuture write(byte[] piece) {
-      return stream.writeData(method.equals("HEAD") ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(piece), false);
+    public ChannelFuture write(byte[] chunk) {
+      return stream.writeData(method.equals("HEAD") ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(chunk), false);
     }
 
     @Override
     public void end() {
-      over = true;
-      answer = null;
+      finished = true;
+      response = null;
       var _ = stream.writeData(Unpooled.EMPTY_BUFFER, true);
     }
 
@@ -274,7 +274,7 @@ final class Http2Exchange implements StreamReader, Replier {
     }
   }
 
-  private void later(Runnable task) {
+  private void post(Runnable task) {
     try {
       stream.loop().execute(task);
     } catch (RejectedExecutionException _) {
@@ -282,19 +282,19 @@ final class Http2Exchange implements StreamReader, Replier {
     }
   }
 
-  private void write(Answer answer) {
-    if (over) {
+  private void write(BufferedResponse response) {
+    if (finished) {
       return;
     }
-    over = true;
-    forget();
-    boolean empty = method.equals("HEAD") || answer.body().length == 0;
-    var written = stream.writeHeaders(Http2ResponseHeaders.of(answer), empty);
+    finished = true;
+    releaseBody();
+    boolean empty = method.equals("HEAD") || response.body().length == 0;
+    var written = stream.writeHeaders(Http2ResponseHeaders.of(response), empty);
     if (!empty) {
-      int bytes = answer.body().length;
-      stream.budget().answered(bytes);
-      written = stream.writeData(Unpooled.wrappedBuffer(answer.body()), true)
-          .addListener(_ -> stream.budget().answerRead(bytes));
+      int bytes = response.body().length;
+      stream.budget().addUnreadResponse(bytes);
+      written = stream.writeData(Unpooled.wrappedBuffer(response.body()), true)
+          .addListener(_ -> stream.budget().removeUnreadResponse(bytes));
     }
     if (!arrived) {
       written.addListener(_ -> stream.reset(Http2Error.NO_ERROR));
@@ -302,9 +302,9 @@ final class Http2Exchange implements StreamReader, Replier {
   }
 
   /** Releases the body from the memory budget; a large head counts until the response is complete. */
-  private void forget() {
-    int now = over ? 0 : servedHeadBytes;
-    stream.budget().unfinished(now - unfinishedBytes);
+  private void releaseBody() {
+    int now = finished ? 0 : servedHeadBytes;
+    stream.budget().addUnfinished(now - unfinishedBytes);
     unfinishedBytes = now;
   }
 }

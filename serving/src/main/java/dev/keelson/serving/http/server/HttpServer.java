@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public final class HttpServer implements AutoCloseable {
   private static final Duration GRACE = Duration.ofMillis(500);
-  private static final Duration LOOPS_END_MAX = Duration.ofSeconds(1);
+  private static final Duration LOOP_SHUTDOWN_TIMEOUT = Duration.ofSeconds(1);
 
   private final Loops loops;
   private final Listeners listeners;
@@ -87,13 +87,13 @@ public final class HttpServer implements AutoCloseable {
    * once.
    */
   public void drain(Duration grace) {
-    listeners.close(grace.plus(LOOPS_END_MAX));
+    listeners.close(grace.plus(LOOP_SHUTDOWN_TIMEOUT));
     var ticker = loops.group().ticker();
     long end = ticker.nanoTime() + grace.toNanos();
     tracker.awaitFirstRequests(grace.dividedBy(2));
     Loops.fire(connections, new Drain(grace));
     connections.newCloseFuture().awaitUninterruptibly(end - ticker.nanoTime(), TimeUnit.NANOSECONDS);
-    connections.forEach(ConnectionTracker::hangUp);
+    connections.forEach(ConnectionTracker::forceClose);
   }
 
   /** Drains the present connections, but accepts new ones. Does not wait. */
@@ -105,8 +105,8 @@ public final class HttpServer implements AutoCloseable {
   public void close(Duration grace) {
     socketFiles().forEach(SocketFile::remove);
     drain(grace);
-    loops.group().shutdownGracefully(0, LOOPS_END_MAX.toMillis(), TimeUnit.MILLISECONDS)
-        .awaitUninterruptibly(LOOPS_END_MAX.toMillis());
+    loops.group().shutdownGracefully(0, LOOP_SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .awaitUninterruptibly(LOOP_SHUTDOWN_TIMEOUT.toMillis());
   }
 
   @Override

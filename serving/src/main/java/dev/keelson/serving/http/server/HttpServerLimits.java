@@ -37,7 +37,7 @@ public record HttpServerLimits(
       Duration.ofHours(2),
       Duration.ofSeconds(20),
       Duration.ofSeconds(30),
-      Totals.fitting(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory(),
+      Totals.forResources(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory(),
           OpenFiles.max()));
 
   /**
@@ -65,9 +65,9 @@ public record HttpServerLimits(
     /** The rest is for the store's files, and for other ports of the process. */
     private static final int OPEN_FILES_SHARE = 2;
 
-    static Totals fitting(long heapBytes, long directBytes, long openFilesMax) {
+    static Totals forResources(long heapBytes, long directBytes, long openFilesMax) {
       long connections = Math.min(heapBytes / CONNECTION_BYTES, openFilesMax / OPEN_FILES_SHARE);
-      return new Totals(atMost(connections), atMost(heapBytes / HANDSHAKE_BYTES),
+      return new Totals(saturatedInt(connections), saturatedInt(heapBytes / HANDSHAKE_BYTES),
           heapBytes / UNANSWERED_SHARE, Math.min(heapBytes / UNREAD_SHARE, directBytes / UNREAD_SHARE_DIRECT));
     }
 
@@ -76,13 +76,13 @@ public record HttpServerLimits(
       return unreadBytesMax / OUTBOX_SHARE;
     }
 
-    private static int atMost(long count) {
+    private static int saturatedInt(long count) {
       return (int) Math.min(Integer.MAX_VALUE, count);
     }
   }
 
   /** Returns a copy with another limit for HTTP bodies. */
-  public HttpServerLimits withBodies(int bytesMax) {
+  public HttpServerLimits withBodyBytesMax(int bytesMax) {
     return new HttpServerLimits(loops, messageBytesMax, bytesMax, concurrentStreamsMax, streamOutboxBytesMax,
         pingIntervalMin, keepAliveInterval, keepAliveTimeout, requestArrivalMax, totals);
   }

@@ -106,9 +106,9 @@ final class Listeners {
   private Channel listen(ServerBootstrap server, UnixDomainSocketAddress address) throws IOException {
     var name = "unix " + address.getPath();
     try {
-      SocketFile.of(address).clear();
-    } catch (IOException unfit) {
-      throw new IOException("listen " + name + ": bind: " + unfit.getMessage(), unfit);
+      SocketFile.of(address).removeIfStale();
+    } catch (IOException failure) {
+      throw new IOException("listen " + name + ": bind: " + failure.getMessage(), failure);
     }
     return loops.epoll()
         ? bind(server.channel(EpollServerDomainSocketChannel.class),

@@ -7,10 +7,10 @@ import dev.keelson.serving.grpc.GrpcRouter;
 import dev.keelson.serving.http.ClientIdentity;
 import dev.keelson.serving.http.HttpHandler;
 import dev.keelson.serving.http.HttpLimits;
-import dev.keelson.serving.http.connection.ArrivalTimer;
 import dev.keelson.serving.http.connection.BrokenConnection;
 import dev.keelson.serving.http.connection.ConnectionTracker;
 import dev.keelson.serving.http.connection.Drain;
+import dev.keelson.serving.http.connection.RequestReadTimer;
 import dev.keelson.serving.http.connection.SlowReaders;
 import dev.keelson.serving.http.connection.TrackedConnection;
 import dev.keelson.serving.http.connection.UnsentData;
@@ -64,7 +64,7 @@ final class Pipelines {
         limits.requestArrivalMax(),
         budget,
         new OutboxBudget(limits.totals().outboxBytesMax()),
-        slow::isCrowded);
+        slow::isUnderPressure);
     var calls = new CallSettings(limits.messageBytesMax(), limits.streamOutboxBytesMax(), metrics, readers);
     this.grpc = new GrpcRouter(services, calls);
   }
@@ -75,15 +75,15 @@ final class Pipelines {
 
   /** Installs the first handlers of a new connection. */
   void open(Channel channel, ListenAddress listenAddress) {
-    var timer = new ArrivalTimer(limits.requestArrivalMax(), budget);
+    var timer = new RequestReadTimer(limits.requestArrivalMax(), budget);
     channel.pipeline().addLast(new UnsentData(slow, channel), timer);
     listenAddress.tls().ifPresent(tls -> channel.pipeline()
-        .addLast(new TlsGate(tls, listenAddress.plain(), limits.requestArrivalMax())));
-    channel.pipeline().addLast(new Sniffer(this, timer));
-    connectionTracker.enter(channel, listenAddress.tls().isPresent());
+        .addLast(new TlsDetector(tls, listenAddress.plain(), limits.requestArrivalMax())));
+    channel.pipeline().addLast(new ProtocolDetector(this, timer));
+    connectionTracker.register(channel, listenAddress.tls().isPresent());
   }
 
-  void http1(ChannelPipeline pipeline, ArrivalTimer timer) {
+  void http1(ChannelPipeline pipeline, RequestReadTimer timer) {
     pipeline.channel().config().setRecvByteBufAllocator(
         new AdaptiveRecvByteBufAllocator(512, 1_024, HttpLimits.READ_BYTES_MAX));
     var trackedConnection = new TrackedConnection(connectionTracker, pipeline.channel());
@@ -143,7 +143,7 @@ final class Pipelines {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      BrokenConnection.hangUp(context, cause);
+      BrokenConnection.close(context, cause);
     }
   }
 }

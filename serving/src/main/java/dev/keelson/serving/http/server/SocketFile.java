@@ -14,7 +14,7 @@ import java.nio.file.Path;
 public record SocketFile(Path path) {
   /** The kernel's sockaddr_un has 108 bytes, one of them for the terminating zero. */
   private static final int PATH_BYTES_MAX = 107;
-  private static final int KIND = 0xf000;
+  private static final int FILE_TYPE_MASK = 0xf000;
   private static final int SOCKET = 0xc000;
 
   static SocketFile of(UnixDomainSocketAddress address) {
@@ -22,7 +22,7 @@ public record SocketFile(Path path) {
   }
 
   /** Removes a stale socket file. Fails if the path is another kind of file, or a server listens on it. */
-  public void clear() throws IOException {
+  public void removeIfStale() throws IOException {
     int bytes = path.toString().getBytes(StandardCharsets.UTF_8).length;
     if (bytes > PATH_BYTES_MAX) {
       throw new IOException("socket path is too long: " + bytes + " bytes, the limit is " + PATH_BYTES_MAX);
@@ -36,7 +36,7 @@ public record SocketFile(Path path) {
   }
 
   private boolean isSocket() throws IOException {
-    return ((int) Files.getAttribute(path, "unix:mode", LinkOption.NOFOLLOW_LINKS) & KIND) == SOCKET;
+    return ((int) Files.getAttribute(path, "unix:mode", LinkOption.NOFOLLOW_LINKS) & FILE_TYPE_MASK) == SOCKET;
   }
 
   /** Only a refused connection means that no server is listening; other errors may have other causes. */

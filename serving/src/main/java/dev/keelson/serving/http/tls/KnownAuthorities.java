@@ -61,7 +61,7 @@ public final class KnownAuthorities extends X509ExtendedTrustManager {
       verifier.checkServerTrusted(chain, type, socket);
     } catch (CertificateException refused) {
       throw socket instanceof SSLSocket secured
-          ? explained(refused, chain[0], secured.getHandshakeSession(), secured.getSSLParameters()) : refused;
+          ? withGoMessage(refused, chain[0], secured.getHandshakeSession(), secured.getSSLParameters()) : refused;
     }
   }
 
@@ -70,14 +70,14 @@ public final class KnownAuthorities extends X509ExtendedTrustManager {
     try {
       verifier.checkServerTrusted(chain, type, engine);
     } catch (CertificateException refused) {
-      throw explained(refused, chain[0], engine.getHandshakeSession(), engine.getSSLParameters());
+      throw withGoMessage(refused, chain[0], engine.getHandshakeSession(), engine.getSSLParameters());
     }
   }
 
-  private static CertificateException explained(
+  private static CertificateException withGoMessage(
       CertificateException refused, X509Certificate certificate, SSLSession session, SSLParameters parameters) {
-    boolean isNamed = parameters.getEndpointIdentificationAlgorithm() != null;
+    boolean verifiesHostname = parameters.getEndpointIdentificationAlgorithm() != null;
     return new CertificateException(
-        TlsFailure.ofCertificate(refused, certificate, isNamed ? session.getPeerHost() : ""), refused);
+        TlsFailure.ofCertificate(refused, certificate, verifiesHostname ? session.getPeerHost() : ""), refused);
   }
 }

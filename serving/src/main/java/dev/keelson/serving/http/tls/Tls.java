@@ -26,7 +26,7 @@ public final class Tls implements TlsEngines {
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
   /** ALPN protocols in order of preference. If a client offers none of them, its first bytes decide. */
-  private static final List<String> APPLICATIONS = List.of("h2", "http/1.1");
+  private static final List<String> ALPN_PROTOCOLS = List.of("h2", "http/1.1");
 
   /** The ciphers with forward secrecy and authenticated encryption, which HTTP/2 requires (RFC 9113, 9.2.2). */
   private static final List<String> CIPHERS = List.of(
@@ -69,13 +69,13 @@ public final class Tls implements TlsEngines {
 
   @Override
   public SSLEngine engine() {
-    var engine = serving(context.get());
+    var engine = serverEngine(context.get());
     engine.setWantClientAuth(true);
     return engine;
   }
 
   /** Creates an engine for a server with the common protocols, ciphers and ALPN; it requests no certificate. */
-  public static SSLEngine serving(SSLContext context) {
+  public static SSLEngine serverEngine(SSLContext context) {
     var engine = context.createSSLEngine();
     engine.setUseClientMode(false);
     var parameters = engine.getSSLParameters();
@@ -84,7 +84,7 @@ public final class Tls implements TlsEngines {
     parameters.setUseCipherSuitesOrder(true);
     engine.setSSLParameters(parameters);
     engine.setHandshakeApplicationProtocolSelector(
-        (_, offered) -> APPLICATIONS.stream().filter(offered::contains).findFirst().orElse(""));
+        (_, offered) -> ALPN_PROTOCOLS.stream().filter(offered::contains).findFirst().orElse(""));
     return engine;
   }
 
@@ -104,10 +104,10 @@ public final class Tls implements TlsEngines {
       var context = SSLContext.getInstance("TLS");
       context.init(
           new KeyManager[] {new SingleKeyManager(key, chain)},
-          new TrustManager[] {new AnyKeyHolder(clientAuthorities)}, null);
+          new TrustManager[] {new TrustAllClients(clientAuthorities)}, null);
       return context;
-    } catch (GeneralSecurityException unfit) {
-      throw new SSLException("invalid TLS key or certificate: " + unfit.getMessage(), unfit);
+    } catch (GeneralSecurityException invalid) {
+      throw new SSLException("invalid TLS key or certificate: " + invalid.getMessage(), invalid);
     }
   }
 }

@@ -58,19 +58,20 @@ public final class TlsFailure {
    * @param host the expected name or address; empty if it is not verified
    */
   public static String ofCertificate(CertificateException refused, X509Certificate certificate, String host) {
-    var name = host.isEmpty() || isOutdated(refused) ? Optional.<String>empty() : wrongName(certificate, host);
+    var name = host.isEmpty() || isOutsideValidity(refused) ? Optional.<String>empty()
+        : hostnameError(certificate, host);
     return "tls: failed to verify certificate: x509: " + name.orElseGet(() -> reason(refused));
   }
 
   private static String reason(CertificateException refused) {
-    if (isOutdated(refused)) {
+    if (isOutsideValidity(refused)) {
       return "certificate has expired or is not yet valid";
     }
     return String.valueOf(refused.getMessage()).contains("key usage")
         ? "certificate specifies an incompatible key usage" : "certificate signed by unknown authority";
   }
 
-  private static boolean isOutdated(CertificateException refused) {
+  private static boolean isOutsideValidity(CertificateException refused) {
     for (Throwable cause = refused; cause != null; cause = cause.getCause()) {
       if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
         return true;
@@ -80,7 +81,7 @@ public final class TlsFailure {
   }
 
   /** Describes a mismatch between the certificate and the host; empty if they match. */
-  private static Optional<String> wrongName(X509Certificate certificate, String host) {
+  private static Optional<String> hostnameError(X509Certificate certificate, String host) {
     var address = address(host);
     var names = names(certificate, address.isPresent() ? IP_ADDRESS : DNS_NAME);
     if (names.stream().anyMatch(
@@ -96,8 +97,8 @@ public final class TlsFailure {
   }
 
   /** Whether the certificate is for that host name or address, as Go's {@code VerifyHostname} decides it. */
-  public static boolean isFor(X509Certificate certificate, String host) {
-    return wrongName(certificate, host).isEmpty();
+  public static boolean matchesHost(X509Certificate certificate, String host) {
+    return hostnameError(certificate, host).isEmpty();
   }
 
   public static List<String> dnsNames(X509Certificate certificate) {

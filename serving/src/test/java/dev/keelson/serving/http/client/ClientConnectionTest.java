@@ -47,13 +47,13 @@ final class ClientConnectionTest {
     return new ClientRequest("GET", target, "h", List.of(), new byte[0]);
   }
 
-  private static ResponseHead head(String response, Parsing parsing) throws IOException {
+  private static ResponseHead head(String response, Strictness parsing) throws IOException {
     try (var connection = receiving(response, OutputStream.nullOutputStream())) {
       return connection.send(get("/"), parsing);
     }
   }
 
-  private static String failure(String response, Parsing parsing) {
+  private static String failure(String response, Strictness parsing) {
     return String.valueOf(assertThrows(IOException.class, () -> head(response, parsing)).getMessage());
   }
 
@@ -62,7 +62,7 @@ final class ClientConnectionTest {
     var sent = new ByteArrayOutputStream();
     var request = new ClientRequest("POST", "/a?b", "h:1", List.of(new Header("User", "Łukasz")), new byte[] {'x'});
     try (var connection = receiving("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nokmore", sent)) {
-      assertEquals("ok", all(connection.body(connection.send(request, Parsing.STRICT))));
+      assertEquals("ok", all(connection.body(connection.send(request, Strictness.STRICT))));
     }
     assertEquals("POST /a?b HTTP/1.1\r\nHost: h:1\r\nUser: Łukasz\r\nContent-Length: 1\r\n\r\nx",
         sent.toString(StandardCharsets.UTF_8));
@@ -80,13 +80,13 @@ final class ClientConnectionTest {
   void interim_responses_are_skipped() throws IOException {
     var response = String.join("\r\n",
         "HTTP/1.1 100 Continue", "", "HTTP/1.1 103 Early Hints", "Link: a", "", "HTTP/1.1 204 No Content", "", "");
-    assertEquals(new ResponseHead(204, List.of()), head(response, Parsing.STRICT));
+    assertEquals(new ResponseHead(204, List.of()), head(response, Strictness.STRICT));
   }
 
   @Test
   void bytes_that_arrive_with_an_upgrade_are_kept() throws IOException {
     try (var connection = receiving("HTTP/1.1 101 Switching Protocols\r\n\r\nframe", OutputStream.nullOutputStream())) {
-      assertTrue(connection.send(get("/"), Parsing.STRICT).isUpgrade());
+      assertTrue(connection.send(get("/"), Strictness.STRICT).isUpgrade());
       assertEquals("frame", all(connection.input()));
     }
   }
@@ -95,27 +95,27 @@ final class ClientConnectionTest {
   void only_strict_parsing_rejects_invalid_headers_and_statuses() throws IOException {
     for (var line : List.of("no colon", ": b", "a b: c", "a: b\rc")) {
       var response = "HTTP/1.1 200 OK\r\n" + line + "\r\nLocation: /a\r\n\r\n";
-      assertEquals("malformed HTTP response", failure(response, Parsing.STRICT));
-      assertEquals("[Location: /a]", head(response, Parsing.LENIENT).headers().toString());
+      assertEquals("malformed HTTP response", failure(response, Strictness.STRICT));
+      assertEquals("[Location: /a]", head(response, Strictness.LENIENT).headers().toString());
     }
-    assertEquals("malformed HTTP response", failure("HTTP/1.1 600\r\n\r\n", Parsing.STRICT));
-    assertEquals(600, head("HTTP/1.1 600\r\n\r\n", Parsing.LENIENT).status());
+    assertEquals("malformed HTTP response", failure("HTTP/1.1 600\r\n\r\n", Strictness.STRICT));
+    assertEquals(600, head("HTTP/1.1 600\r\n\r\n", Strictness.LENIENT).status());
   }
 
   @Test
   void a_response_head_is_limited() throws IOException {
     var ok = "HTTP/1.1 200 OK\r\n";
-    assertEquals(200, head(ok + "a: b\r\n".repeat(200) + "\r\n", Parsing.STRICT).headers().size());
-    assertEquals("malformed HTTP response", failure(ok + "a: b\r\n".repeat(201) + "\r\n", Parsing.STRICT));
-    assertEquals("header line too long", failure(ok + "a".repeat(70_000), Parsing.STRICT));
+    assertEquals(200, head(ok + "a: b\r\n".repeat(200) + "\r\n", Strictness.STRICT).headers().size());
+    assertEquals("malformed HTTP response", failure(ok + "a: b\r\n".repeat(201) + "\r\n", Strictness.STRICT));
+    assertEquals("header line too long", failure(ok + "a".repeat(70_000), Strictness.STRICT));
     var exceeded = "net/http: server response headers exceeded 65536 bytes; aborted";
-    assertEquals(exceeded, failure("a".repeat(70_000), Parsing.LENIENT));
-    assertEquals(exceeded, failure("HTTP/1.1 100 Continue\r\n\r\n".repeat(4_000), Parsing.LENIENT));
+    assertEquals(exceeded, failure("a".repeat(70_000), Strictness.LENIENT));
+    assertEquals(exceeded, failure("HTTP/1.1 100 Continue\r\n\r\n".repeat(4_000), Strictness.LENIENT));
   }
 
   @Test
   void a_truncated_head_is_an_error() {
-    assertEquals("unexpected EOF", failure("HTTP/1.1 200 OK\r\na: b", Parsing.STRICT));
+    assertEquals("unexpected EOF", failure("HTTP/1.1 200 OK\r\na: b", Strictness.STRICT));
   }
 
   @Test

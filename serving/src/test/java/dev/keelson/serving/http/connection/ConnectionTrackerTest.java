@@ -23,7 +23,7 @@ class ConnectionTrackerTest {
 
   private static List<EmbeddedChannel> enter(ConnectionTracker connectionTracker, int count, boolean secure) {
     var channels = IntStream.range(0, count).mapToObj(_ -> new EmbeddedChannel(new Polite())).toList();
-    channels.forEach(channel -> connectionTracker.enter(channel, secure));
+    channels.forEach(channel -> connectionTracker.register(channel, secure));
     return channels;
   }
 

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.serving.http.connection.ArrivalTimer;
 import dev.keelson.serving.http.connection.ConnectionTracker;
+import dev.keelson.serving.http.connection.RequestReadTimer;
 import dev.keelson.serving.http.connection.TrackedConnection;
 import dev.keelson.serving.http.h2.RequestBudget;
 import io.netty.buffer.ByteBuf;
@@ -34,7 +34,7 @@ class Http1WebSocketTest {
   private static final String CLOSE = "\u0088\u0080\0\0\0\0";
 
   private final RequestBudget budget = new RequestBudget(1 << 20);
-  private final ArrivalTimer timer = new ArrivalTimer(Duration.ofSeconds(30), budget);
+  private final RequestReadTimer timer = new RequestReadTimer(Duration.ofSeconds(30), budget);
   private final List<Object> unread = new ArrayList<>();
 
   /** As a socket whose buffer is full. */

@@ -116,7 +116,7 @@ class TlsTest {
   @Test
   void the_ports_of_a_member_without_c2_prefer_chacha20_too() throws Exception {
     assumeTrue(ManagementFactory.getRuntimeMXBean().getInputArguments().contains("-XX:TieredStopAtLevel=1"));
-    assertEquals("TLS_CHACHA20_POLY1305_SHA256", Tls.serving(Keys.anonymous(server)).getEnabledCipherSuites()[0]);
+    assertEquals("TLS_CHACHA20_POLY1305_SHA256", Tls.serverEngine(Keys.anonymous(server)).getEnabledCipherSuites()[0]);
   }
 
   @ParameterizedTest

@@ -17,22 +17,22 @@ final class Listing {
 
   private final Deque<List<TreeNode>> open = new ArrayDeque<>();
   private long bytes;
-  private @Nullable TreeNode whole;
+  private @Nullable TreeNode root;
 
   private Listing() {}
 
   /** Returns empty if the listing exceeds {@code bytesMax}. */
-  static Optional<TreeNode> of(Walk walk, long bytesMax) {
+  static Optional<TreeNode> of(DirectoryWalk walk, long bytesMax) {
     var listing = new Listing();
     for (TreePart part = walk.next(); part != null && listing.bytes <= bytesMax; part = walk.next()) {
       listing.add(part);
     }
-    return Optional.ofNullable(listing.whole);
+    return Optional.ofNullable(listing.root);
   }
 
   private void add(TreePart part) {
     switch (part) {
-      case TreePart.Opens(var node) -> {
+      case TreePart.DirectoryStart(var node) -> {
         countBytes(node);
         open.push(new ArrayList<>());
       }
@@ -40,7 +40,7 @@ final class Listing {
         countBytes(node);
         put(node);
       }
-      case TreePart.Closes(var node) -> put(with(node, open.pop()));
+      case TreePart.DirectoryEnd(var node) -> put(with(node, open.pop()));
     }
   }
 
@@ -50,7 +50,7 @@ final class Listing {
 
   private void put(TreeNode node) {
     if (open.isEmpty()) {
-      whole = node;
+      root = node;
     } else {
       open.getFirst().add(node);
     }

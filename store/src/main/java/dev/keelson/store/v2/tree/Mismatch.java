@@ -23,16 +23,16 @@ final class Mismatch {
   }
 
   private static Bytes values(Comparison comparison, NodeRow row) {
-    return differ(comparison.prevValue(), row.value());
+    return describe(comparison.prevValue(), row.value());
   }
 
   private static Bytes indexes(Comparison comparison, NodeRow row) {
-    return differ(Bytes.utf8(Long.toUnsignedString(comparison.prevIndex())),
+    return describe(Bytes.utf8(Long.toUnsignedString(comparison.prevIndex())),
         Bytes.utf8(Long.toUnsignedString(row.modifiedIndex())));
   }
 
   /** Values need not be text, so the sentence is put together from bytes. */
-  private static Bytes differ(Bytes asked, Bytes actual) {
-    return Bytes.utf8("[").concat(asked).concat(Bytes.utf8(" != ")).concat(actual).concat(Bytes.utf8("]"));
+  private static Bytes describe(Bytes expected, Bytes actual) {
+    return Bytes.utf8("[").concat(expected).concat(Bytes.utf8(" != ")).concat(actual).concat(Bytes.utf8("]"));
   }
 }

@@ -24,7 +24,7 @@ final class NodeCreator {
       case LookupResult.Blocked blocked -> draft.blocked(blocked);
       case LookupResult.Missing missing -> set.ttl().refresh()
           ? draft.missing(missing)
-          : make(draft, Action.SET, set.path(), content(set.dir(), set.value(), set.ttl()), null);
+          : createNode(draft, Action.SET, set.path(), content(set.dir(), set.value(), set.ttl()), null);
       case LookupResult.Found(var old) -> replace(draft, set, old);
     };
   }
@@ -37,7 +37,7 @@ final class NodeCreator {
       return draft.refuse(TreeRefusal.Code.NOT_FILE, set.path());
     }
     Bytes value = set.ttl().refresh() ? old.value() : set.value();
-    return make(draft, Action.SET, set.path(), content(set.dir(), value, set.ttl()), old);
+    return createNode(draft, Action.SET, set.path(), content(set.dir(), value, set.ttl()), old);
   }
 
   static TreeReply create(TreeDraft draft, TreeCommand.Create create) {
@@ -56,7 +56,7 @@ final class NodeCreator {
     }
     return switch (draft.nodes().find(path)) {
       case LookupResult.Blocked blocked -> draft.blocked(blocked);
-      case LookupResult.Missing _ -> make(draft, Action.CREATE, path, content, null);
+      case LookupResult.Missing _ -> createNode(draft, Action.CREATE, path, content, null);
       case LookupResult.Found _ -> draft.refuse(TreeRefusal.Code.NODE_EXIST, path);
     };
   }
@@ -71,17 +71,17 @@ final class NodeCreator {
     return new Content(dir, dir ? Bytes.EMPTY : value, ttl);
   }
 
-  private static TreeReply make(TreeDraft draft, Action action, TreePath path, Content content,
+  private static TreeReply createNode(TreeDraft draft, Action action, TreePath path, Content content,
       @Nullable NodeRow old) {
     long index = draft.nextIndex();
     long nowNanos = content.ttl().nowNanos();
     if (old == null) {
-      draft.nodes().makeParents(path, index);
+      draft.nodes().createParents(path, index);
     }
     var row = new NodeRow(content.dir(), content.value(), content.expirationNanos(), index, index);
     draft.nodes().put(path, row, old);
-    var prevNode = Optional.ofNullable(old).map(replaced -> replaced.alone(path, nowNanos));
+    var prevNode = Optional.ofNullable(old).map(replaced -> replaced.toChildlessNode(path, nowNanos));
     boolean refresh = action == Action.SET && content.ttl().refresh();
-    return draft.happened(new TreeEvent(action, row.alone(path, nowNanos), prevNode, refresh));
+    return draft.recordEvent(new TreeEvent(action, row.toChildlessNode(path, nowNanos), prevNode, refresh));
   }
 }

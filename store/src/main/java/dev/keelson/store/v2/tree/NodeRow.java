@@ -33,22 +33,22 @@ record NodeRow(boolean dir, Bytes value, long expirationNanos, long modifiedInde
     return new NodeRow(dir, in.bytes(), expirationNanos, modifiedIndex, createdIndex);
   }
 
-  NodeRow expiring(long otherNanos) {
+  NodeRow withExpiration(long otherNanos) {
     return new NodeRow(dir, value, otherNanos, modifiedIndex, createdIndex);
   }
 
-  NodeRow written(Bytes otherValue, long index) {
+  NodeRow withValue(Bytes otherValue, long index) {
     return new NodeRow(dir, otherValue, expirationNanos, index, createdIndex);
   }
 
   /** Returns the node for a response at {@code nowNanos}. */
-  TreeNode shown(TreePath path, long nowNanos, List<TreeNode> children) {
+  TreeNode toNode(TreePath path, long nowNanos, List<TreeNode> children) {
     return new TreeNode(path, dir, dir ? Optional.empty() : Optional.of(value), Lifetime.at(nowNanos, expirationNanos),
         children, modifiedIndex, createdIndex);
   }
 
   /** Returns the node without children, as events show it. */
-  TreeNode alone(TreePath path, long nowNanos) {
-    return shown(path, nowNanos, List.of());
+  TreeNode toChildlessNode(TreePath path, long nowNanos) {
+    return toNode(path, nowNanos, List.of());
   }
 }

@@ -48,7 +48,7 @@ final class Nodes {
       return null;
     }
     NodeRow row = NodeRow.decode(bytes);
-    recent.keep(path, row, index.getAsLong());
+    recent.cache(path, row, index.getAsLong());
     return row;
   }
 
@@ -57,7 +57,7 @@ final class Nodes {
   }
 
   /** Creates the parent directories of {@code path}; none of them may be a file. */
-  void makeParents(TreePath path, long index) {
+  void createParents(TreePath path, long index) {
     for (TreePath parent = path.parent(); get(parent) == null; parent = parent.parent()) {
       put(parent, new NodeRow(true, Bytes.EMPTY, 0, index, index), null);
     }
@@ -91,7 +91,7 @@ final class Nodes {
   boolean hasChildren(TreePath path) {
     byte[] node = TreeRowKey.node(path);
     boolean[] any = new boolean[1];
-    rows.walk(TreeRowKey.below(node), TreeRowKey.behind(node), (_, _) -> {
+    rows.walk(TreeRowKey.descendantsStart(node), TreeRowKey.descendantsEnd(node), (_, _) -> {
       any[0] = true;
       return false;
     });
@@ -101,30 +101,30 @@ final class Nodes {
   /** Removes everything below a directory and returns the paths, or nothing if they are too many. */
   Optional<List<TreePath>> removeBelow(TreePath path) {
     byte[] node = TreeRowKey.node(path);
-    var gone = new ArrayList<TreePath>();
-    rows.walk(TreeRowKey.below(node), TreeRowKey.behind(node), (key, row) -> {
+    var removedPaths = new ArrayList<TreePath>();
+    rows.walk(TreeRowKey.descendantsStart(node), TreeRowKey.descendantsEnd(node), (key, row) -> {
       TreePath below = TreeRowKey.nodePath(key);
       removeTtl(below, NodeRow.decode(row));
-      if (gone.size() <= NODES_HELD_MAX) {
-        gone.add(below);
+      if (removedPaths.size() <= NODES_HELD_MAX) {
+        removedPaths.add(below);
       }
       return true;
     });
-    if (gone.size() > NODES_HELD_MAX) {
-      rows.erase(TreeRowKey.below(node), TreeRowKey.behind(node));
-      recent.forgetAll(nextIndex());
+    if (removedPaths.size() > NODES_HELD_MAX) {
+      rows.erase(TreeRowKey.descendantsStart(node), TreeRowKey.descendantsEnd(node));
+      recent.invalidateAll(nextIndex());
       return Optional.empty();
     }
-    for (TreePath below : gone) {
+    for (TreePath below : removedPaths) {
       rows.delete(TreeRowKey.node(below));
       recent.removed(below, nextIndex());
     }
-    return Optional.of(gone);
+    return Optional.of(removedPaths);
   }
 
   private void removeTtl(TreePath path, NodeRow row) {
     if (row.expirationNanos() != 0) {
-      rows.deleteSeen(TreeRowKey.ttl(row.expirationNanos(), path));
+      rows.deleteUntracked(TreeRowKey.ttl(row.expirationNanos(), path));
     }
   }
 }

@@ -14,55 +14,56 @@ import org.jspecify.annotations.Nullable;
  * before the state that contains it is published, so a reader of an older state notices that and reads the rows
  * instead.
  *
- * <p>Invariant: every change of a node's row is recorded by {@link #changed}, {@link #removed} or {@link #forgetAll}.
+ * <p>Invariant: every change of a node's row is recorded by {@link #changed}, {@link #removed} or
+ * {@link #invalidateAll}.
  */
 public final class RecentNodes {
   /** The number of slots. They hold two thirds of 10,000 evenly used nodes, in at most about 10 MB. */
-  private static final int PLACES = 1 << 14;
+  private static final int SLOTS = 1 << 14;
 
   private static final int VALUE_BYTES_MAX = 512;
 
-  private final AtomicReferenceArray<@Nullable Held> places = new AtomicReferenceArray<>(PLACES);
-  private final AtomicLongArray changes = new AtomicLongArray(PLACES);
+  private final AtomicReferenceArray<@Nullable Cached> slots = new AtomicReferenceArray<>(SLOTS);
+  private final AtomicLongArray changes = new AtomicLongArray(SLOTS);
 
   /** A cached node, and an index at which it was current. */
-  private record Held(TreePath path, NodeRow row, long index) {}
+  private record Cached(TreePath path, NodeRow row, long index) {}
 
   /** Returns the node as of that index; null if the cache cannot answer. */
   @Nullable NodeRow at(TreePath path, long index) {
-    int place = place(path);
-    Held held = places.get(place);
-    if (held == null || !isSame(held.path, path)) {
+    int slot = slot(path);
+    Cached cached = slots.get(slot);
+    if (cached == null || !isSame(cached.path, path)) {
       return null;
     }
-    long changed = changes.get(place);
-    return changed <= held.index && changed <= index ? held.row : null;
+    long changed = changes.get(slot);
+    return changed <= cached.index && changed <= index ? cached.row : null;
   }
 
   /** Caches a node that was read at that index. */
-  void keep(TreePath path, NodeRow row, long index) {
+  void cache(TreePath path, NodeRow row, long index) {
     if (row.value().size() <= VALUE_BYTES_MAX) {
-      places.set(place(path), new Held(path, row, index));
+      slots.set(slot(path), new Cached(path, row, index));
     }
   }
 
   /** Records that the change with that index writes the node. */
   void changed(TreePath path, NodeRow row, long index) {
     removed(path, index);
-    keep(path, row, index);
+    cache(path, row, index);
   }
 
   void removed(TreePath path, long index) {
-    int place = place(path);
-    changes.set(place, index);
-    places.set(place, null);
+    int slot = slot(path);
+    changes.set(slot, index);
+    slots.set(slot, null);
   }
 
   /** Invalidates the whole cache, for a change that removes too many nodes to list. */
-  void forgetAll(long index) {
-    for (int place = 0; place < PLACES; place++) {
-      changes.set(place, index);
-      places.set(place, null);
+  void invalidateAll(long index) {
+    for (int slot = 0; slot < SLOTS; slot++) {
+      changes.set(slot, index);
+      slots.set(slot, null);
     }
   }
 
@@ -71,8 +72,8 @@ public final class RecentNodes {
   }
 
   /** Mixes the hash, because numbered names differ only in their last bits. */
-  private static int place(TreePath path) {
+  private static int slot(TreePath path) {
     int hash = path.text().hashCode() * 0x9e3779b9;
-    return hash >>> (Integer.SIZE - Integer.numberOfTrailingZeros(PLACES));
+    return hash >>> (Integer.SIZE - Integer.numberOfTrailingZeros(SLOTS));
   }
 }

@@ -60,7 +60,7 @@ final class Remover {
     draft.nodes().remove(path, row);
     var node = new TreeNode(path, row.dir(), Optional.empty(), Lifetime.PERMANENT, List.of(), draft.nextIndex(),
         row.createdIndex());
-    var event = new TreeEvent(action, node, Optional.of(row.alone(path, nowNanos)), false);
-    return draft.happened(new TreeChange(event, below));
+    var event = new TreeEvent(action, node, Optional.of(row.toChildlessNode(path, nowNanos)), false);
+    return draft.recordEvent(new TreeChange(event, below));
   }
 }

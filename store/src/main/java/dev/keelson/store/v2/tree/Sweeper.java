@@ -20,13 +20,13 @@ final class Sweeper {
 
   static TreeReply sweep(TreeDraft draft, TreeCommand.Sync sync, ExpiryFloor floor) {
     var sweeper = new Sweeper(draft, sync);
-    draft.rows().walk(TreeRowKey.ttlStart(floor.nanos()), TreeRowKey.ttlEnd(), (ttl, _) -> sweeper.pass(ttl));
+    draft.rows().walk(TreeRowKey.ttlStart(floor.nanos()), TreeRowKey.ttlEnd(), (ttl, _) -> sweeper.expireIfDue(ttl));
     floor.swept(Math.min(sync.cutoffNanos(), sweeper.nextExpiration.orElse(Long.MAX_VALUE)));
     return new TreeReply.Swept(draft.index(), sweeper.expired, sweeper.nextExpiration);
   }
 
   /** Removes the node of this TTL row if it has expired. Returns whether to continue. */
-  private boolean pass(byte[] ttl) {
+  private boolean expireIfDue(byte[] ttl) {
     TreePath path = TreeRowKey.ttlPath(ttl);
     long expirationNanos = TreeRowKey.ttlExpiration(ttl);
     NodeRow row = draft.nodes().get(path);

@@ -1,7 +1,7 @@
 package dev.keelson.store.v2.tree;
 
 import dev.keelson.store.engine.Batch;
-import dev.keelson.store.engine.Reading;
+import dev.keelson.store.engine.RowReader;
 import dev.keelson.store.v2.TreeCommand;
 import dev.keelson.store.v2.TreePath;
 import dev.keelson.store.v2.TreeReply;
@@ -38,7 +38,7 @@ public final class TreeApplier {
     return recent;
   }
 
-  public void begin(Reading reading, Batch batch) {
+  public void begin(RowReader reading, Batch batch) {
     rows = new TreeRows(reading, batch);
     draft = null;
   }
@@ -55,7 +55,7 @@ public final class TreeApplier {
       case TreeCommand.CompareAndDelete delete -> Remover.compareAndDelete(current, delete);
       case TreeCommand.Sync sync -> Sweeper.sweep(current, sync, floor);
     };
-    current.tally().count(command, reply);
+    current.statsCounter().count(command, reply);
     return reply;
   }
 
@@ -66,7 +66,7 @@ public final class TreeApplier {
 
   /** Counts a get that etcd makes while it applies a command, but that this store does not need. */
   public void countGet(boolean success) {
-    current().tally().countGet(success);
+    current().statsCounter().countGet(success);
   }
 
   public TreeOutcome finish() {

@@ -16,7 +16,7 @@ final class TreeDraft {
   private final TreeState before;
   private final TreeRows rows;
   private final Nodes nodes;
-  private final Tally tally;
+  private final StatsCounter statsCounter;
   private final List<TreeChange> changes = new ArrayList<>();
   private long index;
 
@@ -24,7 +24,7 @@ final class TreeDraft {
     this.before = before;
     this.rows = rows;
     this.nodes = new Nodes(rows, recent, this::index, floor);
-    this.tally = new Tally(before.stats());
+    this.statsCounter = new StatsCounter(before.stats());
     this.index = before.index();
   }
 
@@ -36,8 +36,8 @@ final class TreeDraft {
     return nodes;
   }
 
-  Tally tally() {
-    return tally;
+  StatsCounter statsCounter() {
+    return statsCounter;
   }
 
   long index() {
@@ -48,14 +48,14 @@ final class TreeDraft {
     return index + 1;
   }
 
-  TreeReply happened(TreeEvent event) {
-    return happened(new TreeChange(event, Optional.of(List.of())));
+  TreeReply recordEvent(TreeEvent event) {
+    return recordEvent(new TreeChange(event, Optional.of(List.of())));
   }
 
-  TreeReply happened(TreeChange change) {
+  TreeReply recordEvent(TreeChange change) {
     index = change.event().index();
     changes.add(change);
-    return new TreeReply.Happened(index, change.event());
+    return new TreeReply.Succeeded(index, change.event());
   }
 
   TreeReply refuse(TreeRefusal.Code code, Bytes cause) {
@@ -84,20 +84,20 @@ final class TreeDraft {
 
   /** Writes the entry's state row and events, and deletes the events that have become too old. */
   TreeState finish() {
-    var after = new TreeState(index, tally.stats());
+    var after = new TreeState(index, statsCounter.stats());
     if (after.equals(before)) {
       return before;
     }
     for (TreeChange change : changes) {
       if (change.event().index() >= after.oldestIndex()) {
-        rows.blind().put(TreeRowKey.event(change.event().index()), EventRow.encode(change.event()));
+        rows.untrackedBatch().put(TreeRowKey.event(change.event().index()), EventRow.encode(change.event()));
       }
     }
     long keptBefore = Math.min(after.oldestIndex() - 1, before.index());
     for (long old = Math.max(1, before.oldestIndex()); old <= keptBefore; old++) {
-      rows.blind().deleteOnlyVersion(TreeRowKey.event(old));
+      rows.untrackedBatch().deleteOnlyVersion(TreeRowKey.event(old));
     }
-    rows.blind().put(TreeState.rowKey(), after.encode());
+    rows.untrackedBatch().put(TreeState.rowKey(), after.encode());
     return after;
   }
 

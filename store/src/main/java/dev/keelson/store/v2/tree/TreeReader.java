@@ -1,7 +1,7 @@
 package dev.keelson.store.v2.tree;
 
 import dev.keelson.store.engine.NotInMemory;
-import dev.keelson.store.engine.Reading;
+import dev.keelson.store.engine.RowReader;
 import dev.keelson.store.engine.Rows;
 import dev.keelson.store.v2.Action;
 import dev.keelson.store.v2.Namespace;
@@ -20,20 +20,21 @@ import java.util.function.Predicate;
 
 /** Reads the tree from the rows of one snapshot. Thread-safe. */
 public final class TreeReader {
-  private final Reading reading;
+  private final RowReader reading;
   private final TreeState state;
   private final RecentNodes recent;
 
-  public TreeReader(Reading reading, TreeState state, RecentNodes recent) {
+  public TreeReader(RowReader reading, TreeState state, RecentNodes recent) {
     this.reading = reading;
     this.state = state;
     this.recent = recent;
   }
 
   /** Returns a file from the cache of nodes; empty for everything else. */
-  public static Optional<TreeReply> known(TreePath path, TreeState state, RecentNodes recent, long nowNanos) {
+  public static Optional<TreeReply> fromCache(TreePath path, TreeState state, RecentNodes recent, long nowNanos) {
     NodeRow row = recent.at(path, state.index());
-    return row == null || row.dir() ? Optional.empty() : Optional.of(getReply(state, row.alone(path, nowNanos)));
+    return row == null || row.dir() ? Optional.empty()
+        : Optional.of(getReply(state, row.toChildlessNode(path, nowNanos)));
   }
 
   /** Returns a node; empty for a directory whose listing exceeds {@code heldBytesMax}. */
@@ -43,9 +44,9 @@ public final class TreeReader {
       case LookupResult.Missing(var first) -> Optional.of(refused(TreeRefusal.Code.KEY_NOT_FOUND, first));
       case LookupResult.Found(var row) -> {
         if (!row.dir()) {
-          yield Optional.of(getReply(state, row.alone(path, nowNanos)));
+          yield Optional.of(getReply(state, row.toChildlessNode(path, nowNanos)));
         }
-        try (var walk = new Walk(reading, path, row, recursive, nowNanos)) {
+        try (var walk = new DirectoryWalk(reading, path, row, recursive, nowNanos)) {
           yield Listing.of(walk, heldBytesMax).map(node -> getReply(state, node));
         }
       }
@@ -58,13 +59,13 @@ public final class TreeReader {
       return Optional.empty();
     }
     try {
-      byte[] bytes = reading.getHeld(TreeRowKey.node(path));
+      byte[] bytes = reading.getFromMemory(TreeRowKey.node(path));
       if (bytes == null) {
         return Optional.empty();
       }
       NodeRow row = NodeRow.decode(bytes);
-      recent.keep(path, row, state.index());
-      return row.dir() ? Optional.empty() : Optional.of(getReply(state, row.alone(path, nowNanos)));
+      recent.cache(path, row, state.index());
+      return row.dir() ? Optional.empty() : Optional.of(getReply(state, row.toChildlessNode(path, nowNanos)));
     } catch (NotInMemory _) {
       return Optional.empty();
     }
@@ -75,10 +76,10 @@ public final class TreeReader {
     if (!(find(path) instanceof LookupResult.Found(var row) && row.dir())) {
       throw new IllegalArgumentException("no directory at " + path);
     }
-    return new WalkCursor(new Walk(reading, path, row, recursive, nowNanos));
+    return new WalkCursor(new DirectoryWalk(reading, path, row, recursive, nowNanos));
   }
 
-  private record WalkCursor(Walk walk) implements TreeCursor {
+  private record WalkCursor(DirectoryWalk walk) implements TreeCursor {
     @Override
     public Optional<TreePart> next() {
       return Optional.ofNullable(walk.next());
@@ -98,27 +99,27 @@ public final class TreeReader {
   }
 
   private static TreeReply getReply(TreeState state, TreeNode node) {
-    return new TreeReply.Happened(state.index(), new TreeEvent(Action.GET, node, Optional.empty(), false));
+    return new TreeReply.Succeeded(state.index(), new TreeEvent(Action.GET, node, Optional.empty(), false));
   }
 
   /** Returns every node of a namespace except its root, hidden ones too, parents first. */
   public List<TreeNode> all(Namespace namespace) {
     byte[] root = TreeRowKey.node(TreePath.root(namespace));
     var nodes = new ArrayList<TreeNode>();
-    try (Rows rows = reading.rows(TreeRowKey.below(root), TreeRowKey.behind(root))) {
+    try (Rows rows = reading.rows(TreeRowKey.descendantsStart(root), TreeRowKey.descendantsEnd(root))) {
       for (; rows.valid(); rows.next()) {
-        nodes.add(NodeRow.decode(rows.value()).alone(TreeRowKey.nodePath(rows.key(0)), 0));
+        nodes.add(NodeRow.decode(rows.value()).toChildlessNode(TreeRowKey.nodePath(rows.key(0)), 0));
       }
     }
     return nodes;
   }
 
-  /** Returns the first event from {@code index} on, up to the newest, that {@code wanted} accepts. */
-  public Optional<TreeEvent> firstEvent(long index, Predicate<TreeEvent> wanted) {
+  /** Returns the first event from {@code index} on, up to the newest, that {@code filter} accepts. */
+  public Optional<TreeEvent> firstEvent(long index, Predicate<TreeEvent> filter) {
     try (Rows rows = reading.rows(TreeRowKey.event(index), TreeRowKey.event(Long.MAX_VALUE))) {
       for (; rows.valid(); rows.next()) {
         TreeEvent event = EventRow.decode(rows.value());
-        if (wanted.test(event)) {
+        if (filter.test(event)) {
           return Optional.of(event);
         }
       }

@@ -26,7 +26,7 @@ final class TreeRowKey {
   private static final byte TTL = 't';
   private static final byte EVENT = 'v';
   private static final byte COMPONENT = 1;
-  private static final byte BEHIND_COMPONENTS = 2;
+  private static final byte AFTER_COMPONENTS = 2;
   private static final byte ZERO = (byte) 0xff;
   private static final int TTL_HEAD_BYTES = 1 + Long.BYTES;
   private static final List<Namespace> NAMESPACES = List.of(Namespace.values());
@@ -45,16 +45,16 @@ final class TreeRowKey {
   }
 
   /** Returns the start of the descendants' rows, given a node's row key. */
-  static byte[] below(byte[] node) {
+  static byte[] descendantsStart(byte[] node) {
     byte[] start = Arrays.copyOf(node, node.length + 2);
     start[node.length + 1] = COMPONENT;
     return start;
   }
 
   /** Returns the exclusive end of the descendants' rows, given a node's row key. */
-  static byte[] behind(byte[] node) {
+  static byte[] descendantsEnd(byte[] node) {
     byte[] end = Arrays.copyOf(node, node.length + 2);
-    end[node.length + 1] = BEHIND_COMPONENTS;
+    end[node.length + 1] = AFTER_COMPONENTS;
     return end;
   }
 

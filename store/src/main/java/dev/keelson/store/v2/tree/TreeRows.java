@@ -1,7 +1,7 @@
 package dev.keelson.store.v2.tree;
 
 import dev.keelson.store.engine.Batch;
-import dev.keelson.store.engine.Reading;
+import dev.keelson.store.engine.RowReader;
 import dev.keelson.store.engine.Rows;
 import dev.keelson.store.model.Bytes;
 import java.util.ArrayList;
@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the tree's rows for one log entry, on the applying thread. Reads see the entry's changes. */
 final class TreeRows {
-  private final Reading reading;
+  private final RowReader reading;
   private final Batch batch;
   private final TreeMap<Bytes, Optional<byte[]>> touched = new TreeMap<>();
   private final List<Erased> erased = new ArrayList<>();
 
   @FunctionalInterface
-  interface Step {
+  interface Visitor {
     /** May change rows; the walk does not see that. Returns false to end the walk. */
-    boolean at(byte[] key, byte[] value);
+    boolean visit(byte[] key, byte[] value);
   }
 
-  TreeRows(Reading reading, Batch batch) {
+  TreeRows(RowReader reading, Batch batch) {
     this.reading = reading;
     this.batch = batch;
   }
@@ -43,7 +43,7 @@ final class TreeRows {
     if (seen != null) {
       return seen.orElse(null);
     }
-    return erasing(wrapped).isPresent() ? null : reading.get(key);
+    return erasedRangeOf(wrapped).isPresent() ? null : reading.get(key);
   }
 
   void put(byte[] key, byte[] value) {
@@ -65,31 +65,31 @@ final class TreeRows {
   }
 
   /** Deletes a row without tracking it. The entry may still read it, and must recognize it as stale. */
-  void deleteSeen(byte[] key) {
+  void deleteUntracked(byte[] key) {
     batch.delete(key);
     touched.remove(Bytes.wrap(key));
   }
 
   /** Returns the batch, for writing rows that the entry does not read. */
-  Batch blind() {
+  Batch untrackedBatch() {
     return batch;
   }
 
   /** Visits the rows from {@code from} to {@code to} in order, including the entry's changes. */
-  void walk(byte[] from, byte[] to, Step step) {
+  void walk(byte[] from, byte[] to, Visitor step) {
     var changes = new TreeMap<>(touched.subMap(Bytes.wrap(from), Bytes.wrap(to)));
     try (Rows rows = reading.rows(from, to)) {
       while (rows.valid()) {
         var key = Bytes.wrap(rows.key(0));
-        Optional<Erased> gone = erasing(key);
-        if (gone.isPresent()) {
-          rows.seek(gone.get().to().array());
+        Optional<Erased> erasedRange = erasedRangeOf(key);
+        if (erasedRange.isPresent()) {
+          rows.seek(erasedRange.get().to().array());
           continue;
         }
         // The entry's change replaces the engine's row.
         boolean touchedHere = changes.containsKey(key);
         if (!walkTo(changes, touchedHere ? key.successor() : key, step)
-            || (!touchedHere && !step.at(key.array(), rows.value()))) {
+            || (!touchedHere && !step.visit(key.array(), rows.value()))) {
           return;
         }
         rows.next();
@@ -99,18 +99,18 @@ final class TreeRows {
   }
 
   /** Visits the entry's puts before {@code end}, or all of them if it is null. */
-  private static boolean walkTo(NavigableMap<Bytes, Optional<byte[]>> changes, @Nullable Bytes end, Step step) {
+  private static boolean walkTo(NavigableMap<Bytes, Optional<byte[]>> changes, @Nullable Bytes end, Visitor step) {
     while (!changes.isEmpty() && (end == null || changes.firstKey().compareTo(end) < 0)) {
       Map.Entry<Bytes, Optional<byte[]>> first = changes.pollFirstEntry();
-      boolean goOn = first.getValue().map(row -> step.at(first.getKey().array(), row)).orElse(true);
-      if (!goOn) {
+      boolean proceed = first.getValue().map(row -> step.visit(first.getKey().array(), row)).orElse(true);
+      if (!proceed) {
         return false;
       }
     }
     return true;
   }
 
-  private Optional<Erased> erasing(Bytes key) {
+  private Optional<Erased> erasedRangeOf(Bytes key) {
     return erased.isEmpty() ? Optional.empty() : erased.stream().filter(range -> range.covers(key)).findFirst();
   }
 }

@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
  * @param stats the replicated counters; this member's gets and watchers are counted elsewhere
  */
 public record TreeState(long index, TreeStats stats) {
-  public static final TreeState FRESH = new TreeState(0, TreeStats.NONE);
+  public static final TreeState INITIAL = new TreeState(0, TreeStats.NONE);
 
   private static final int NUMBERS = 1 + TreeCounter.values().length;
 

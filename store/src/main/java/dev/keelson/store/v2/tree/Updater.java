@@ -55,10 +55,11 @@ final class Updater {
   private static TreeReply write(TreeDraft draft, Action action, TreePath path, NodeRow old, Bytes value,
       TtlOptions ttl) {
     long index = draft.nextIndex();
-    NodeRow written = old.dir() ? old : old.written(ttl.refresh() ? old.value() : value, index);
-    NodeRow row = written.expiring(ttl.expirationNanos());
+    NodeRow written = old.dir() ? old : old.withValue(ttl.refresh() ? old.value() : value, index);
+    NodeRow row = written.withExpiration(ttl.expirationNanos());
     draft.nodes().put(path, row, old);
-    return draft.happened(new TreeEvent(action, row.written(row.value(), index).alone(path, ttl.nowNanos()),
-        Optional.of(old.alone(path, ttl.nowNanos())), ttl.refresh()));
+    return draft.recordEvent(new TreeEvent(action, row.withValue(row.value(), index)
+        .toChildlessNode(path, ttl.nowNanos()),
+        Optional.of(old.toChildlessNode(path, ttl.nowNanos())), ttl.refresh()));
   }
 }

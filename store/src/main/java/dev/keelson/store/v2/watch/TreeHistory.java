@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 /** Reads the newest events from the store. May wait for the disk. */
 @FunctionalInterface
 public interface TreeHistory {
-  /** Finds the first event from {@code index} on that {@code wanted} accepts. Reads nothing for a future index. */
-  Scan scan(long index, Predicate<TreeEvent> wanted);
+  /** Finds the first event from {@code index} on that {@code filter} accepts. Reads nothing for a future index. */
+  Scan scan(long index, Predicate<TreeEvent> filter);
 
   /**
    * The event that was found, and the bounds of the history.

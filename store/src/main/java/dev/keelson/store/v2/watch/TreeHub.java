@@ -21,19 +21,19 @@ public final class TreeHub implements AutoCloseable {
   private final Loop loop;
   private final AtomicLong watchers = new AtomicLong();
   private final AtomicInteger changesWaiting = new AtomicInteger();
-  private final AtomicBoolean jumpWaiting = new AtomicBoolean();
+  private final AtomicBoolean catchUpPending = new AtomicBoolean();
 
   // Only the loop uses these.
   private final TreeHistory history;
   private final TreeWatchers treeWatchers;
-  private final Deliveries deliveries;
+  private final TreeDispatcher dispatcher;
 
   /** The hub takes ownership of {@code loop}, and closes it. */
   public TreeHub(Loop loop, TreeHistory history) {
     this.loop = loop;
     this.history = history;
     this.treeWatchers = new TreeWatchers(watchers);
-    this.deliveries = new Deliveries(treeWatchers, history);
+    this.dispatcher = new TreeDispatcher(treeWatchers, history);
   }
 
   /** Queues changes with consecutive indexes. The applying thread calls it once readers can see them. */
@@ -43,21 +43,21 @@ public final class TreeHub implements AutoCloseable {
     }
     if (changesWaiting.addAndGet(changes.size()) > Limits.CHANGES_WAITING_MAX) {
       changesWaiting.addAndGet(-changes.size());
-      jumped();
+      requestCatchUp();
       return;
     }
     loop.post(() -> {
       changesWaiting.addAndGet(-changes.size());
-      deliveries.deliver(changes);
+      dispatcher.deliver(changes);
     });
   }
 
   /** Makes the hub read skipped changes from the history. */
-  public void jumped() {
-    if (jumpWaiting.compareAndSet(false, true)) {
+  public void requestCatchUp() {
+    if (catchUpPending.compareAndSet(false, true)) {
       loop.post(() -> {
-        jumpWaiting.set(false);
-        deliveries.catchUp();
+        catchUpPending.set(false);
+        dispatcher.catchUp();
       });
     }
   }
@@ -100,9 +100,9 @@ public final class TreeHub implements AutoCloseable {
     sink.registered(watcher, scan.index());
     if (scan.event().isPresent()) {
       watchers.decrementAndGet();
-      Deliveries.answer(watcher, scan.event().get());
+      TreeDispatcher.deliverPast(watcher, scan.event().get());
     } else {
-      deliveries.add(watcher, scan.index());
+      dispatcher.add(watcher, scan.index());
     }
   }
 

@@ -64,8 +64,8 @@ public final class TreeWatcher {
 
   /** Whether the sink has to be notified. */
   synchronized boolean claimNotification() {
-    boolean news = !notified && (ended || !waiting.isEmpty());
-    notified |= news;
-    return news;
+    boolean due = !notified && (ended || !waiting.isEmpty());
+    notified |= due;
+    return due;
   }
 }

@@ -12,12 +12,12 @@ record TreeWatcherState(TreeWatchRequest request, long fromIndex, TreeSink sink)
   /**
    * Whether the watcher gets a live event that concerns its path.
    *
-   * @param gone whether the event has removed the node at this path
+   * @param removed whether the event has removed the node at this path
    */
-  boolean accepts(TreeEvent event, boolean gone) {
+  boolean accepts(TreeEvent event, boolean removed) {
     boolean itself = event.path().equals(path());
     return (itself || !event.path().isHiddenBelow(path()))
-        && (itself || request.recursive() || gone)
+        && (itself || request.recursive() || removed)
         && Long.compareUnsigned(event.index(), fromIndex) >= 0;
   }
 }

@@ -27,7 +27,7 @@ public record EventSelection(KeyRange range, boolean previous, boolean puts, boo
   }
 
   /** Drops the event's previous version, unless it is wanted and {@code revision - 1} is not compacted. */
-  public Event form(Event event, long revision, long compactedTo) {
+  public Event project(Event event, long revision, long compactedTo) {
     if (event.previous().isEmpty() || (previous && revision - 1 >= compactedTo)) {
       return event;
     }

@@ -24,10 +24,10 @@ class RecentNodesTest {
   void what_a_slow_reader_adds_is_not_believed_after_a_change() {
     recent.changed(PATH, row(5), 5);
     recent.changed(PATH, row(7), 7);
-    recent.keep(PATH, row(5), 6);
+    recent.cache(PATH, row(5), 6);
     assertNull(recent.at(PATH, 6));
     assertNull(recent.at(PATH, 7));
-    recent.keep(PATH, row(7), 8);
+    recent.cache(PATH, row(7), 8);
     assertEquals(row(7), recent.at(PATH, 7));
   }
 
@@ -35,10 +35,10 @@ class RecentNodesTest {
   void what_is_removed_is_forgotten_also_by_those_who_read_before() {
     recent.changed(PATH, row(5), 5);
     recent.removed(PATH, 6);
-    recent.keep(PATH, row(5), 5);
+    recent.cache(PATH, row(5), 5);
     assertNull(recent.at(PATH, 6));
     recent.changed(PATH, row(7), 7);
-    recent.forgetAll(8);
+    recent.invalidateAll(8);
     assertNull(recent.at(PATH, 8));
   }
 

@@ -9,11 +9,11 @@ import java.util.TreeMap;
 /** The rules of each chain, by the chain's name, in the two iptables tables that services need. */
 public record Chains(SortedMap<String, List<String>> nat, SortedMap<String, List<String>> filter) {
   static final String SERVICES = "KUBE-SERVICES";
-  static final String OUTSIDE = "KUBE-EXTERNAL-SERVICES";
+  static final String EXTERNAL_SERVICES = "KUBE-EXTERNAL-SERVICES";
   static final String NODE_PORTS = "KUBE-NODEPORTS";
 
   /** The chains in which every service may have rules. */
-  static final Set<String> COMMON = Set.of(SERVICES, OUTSIDE, NODE_PORTS);
+  static final Set<String> COMMON = Set.of(SERVICES, EXTERNAL_SERVICES, NODE_PORTS);
 
   public Chains {
     nat = Collections.unmodifiableSortedMap(nat);

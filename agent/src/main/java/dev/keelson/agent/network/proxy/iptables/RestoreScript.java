@@ -37,16 +37,16 @@ public final class RestoreScript {
       SortedMap<String, List<String>> after, SortedMap<String, List<String>> whole) {
     var changed = new TreeMap<>(after);
     changed.entrySet().removeIf(chain -> chain.getValue().equals(before.get(chain.getKey())));
-    var gone = new TreeMap<String, List<String>>();
-    before.keySet().stream().filter(name -> !after.containsKey(name)).forEach(name -> gone.put(name, List.of()));
-    if (changed.isEmpty() && gone.isEmpty()) {
+    var removed = new TreeMap<String, List<String>>();
+    before.keySet().stream().filter(name -> !after.containsKey(name)).forEach(name -> removed.put(name, List.of()));
+    if (changed.isEmpty() && removed.isEmpty()) {
       return "";
     }
     changed.replaceAll((name, rules) -> Chains.COMMON.contains(name) ? whole.getOrDefault(name, rules) : rules);
-    changed.putAll(gone); // Flush them first: one may jump to another.
+    changed.putAll(removed); // Flush them first: one may jump to another.
     var text = table(table, changed);
     var removals = new StringBuilder();
-    gone.keySet().forEach(name -> removals.append("-X ").append(name).append('\n'));
+    removed.keySet().forEach(name -> removals.append("-X ").append(name).append('\n'));
     return text.substring(0, text.length() - "COMMIT\n".length()) + removals + "COMMIT\n";
   }
 

@@ -1,7 +1,7 @@
 package dev.keelson.agent.network.proxy.iptables;
 
+import static dev.keelson.agent.network.proxy.iptables.Chains.EXTERNAL_SERVICES;
 import static dev.keelson.agent.network.proxy.iptables.Chains.NODE_PORTS;
-import static dev.keelson.agent.network.proxy.iptables.Chains.OUTSIDE;
 import static dev.keelson.agent.network.proxy.iptables.Chains.SERVICES;
 
 import dev.keelson.agent.network.firewall.Family;
@@ -34,14 +34,14 @@ public final class ServiceChains {
     // Tutorials show clusters where the proxy did not know the pods' addresses, so their chains differ.
     var pods = layout == Layout.CLASSIC ? List.<String>of() : nodeLocation.podNetworks(family);
     var chains = new ServiceChains(family, pods, layout);
-    chains.frame();
+    chains.addFixedRules();
     plans.stream().filter(plan -> plan.family() == family).forEach(chains::write);
     chains.nat(SERVICES, "-m comment --comment \"kubernetes service nodeports; NOTE: this must be the last rule in this"
         + " chain\" -m addrtype --dst-type LOCAL -j " + NODE_PORTS);
     return new Chains(chains.nat, chains.filter);
   }
 
-  private void frame() {
+  private void addFixedRules() {
     nat.put(SERVICES, new ArrayList<>());
     nat.put(NODE_PORTS, new ArrayList<>());
     nat("KUBE-MARK-DROP", "-j MARK --set-xmark 0x8000/0x8000");
@@ -51,7 +51,7 @@ public final class ServiceChains {
     nat("KUBE-POSTROUTING",
         "-m comment --comment \"kubernetes service traffic requiring SNAT\" -j MASQUERADE --random-fully");
     filter.put(SERVICES, new ArrayList<>());
-    filter.put(OUTSIDE, new ArrayList<>());
+    filter.put(EXTERNAL_SERVICES, new ArrayList<>());
     filter("KUBE-FORWARD", "-m conntrack --ctstate INVALID -j DROP");
     filter("KUBE-FORWARD",
         "-m comment --comment \"kubernetes forwarding rules\" -m mark --mark 0x4000/0x4000 -j ACCEPT");
@@ -77,52 +77,54 @@ public final class ServiceChains {
 
   private void write(PortPlan plan) {
     if (plan.everywhere().isEmpty()) {
-      refuse(plan);
+      addRejectRules(plan);
       return;
     }
     var service = ChainName.of("SVC", name(plan), plan.name().protocol());
-    inner(plan, plan.policy().innerLocal() ? local(plan) : service);
+    addClusterIpRules(plan, plan.policy().innerLocal() ? addLocalChain(plan) : service);
     balance(service, plan, plan.everywhere(), "");
-    plan.addresses().external().forEach(address -> external(plan, address, service));
+    plan.addresses().external().forEach(address -> addExternalIpRules(plan, address, service));
     if (!plan.addresses().balancer().isEmpty()) {
       var chain = ChainName.of("FW", name(plan), plan.name().protocol());
-      plan.addresses().balancer().forEach(address -> nat(SERVICES, to(plan, address, " loadbalancer IP") + chain));
-      guard(plan, service);
+      plan.addresses().balancer()
+          .forEach(address -> nat(SERVICES, matchPrefix(plan, address, " loadbalancer IP") + chain));
+      addFirewallChain(plan, service);
     }
     if (plan.addresses().nodePort() != 0) {
-      nodePort(plan, service);
+      addNodePortRules(plan, service);
     }
     var portAddresses = plan.addresses();
     if (plan.policy().outerLocal()
         && (portAddresses.nodePort() != 0 || !portAddresses.external().isEmpty()
             || !portAddresses.balancer().isEmpty())) {
-      outer(plan, service);
+      addExternalLocalChain(plan, service);
     }
   }
 
-  private void refuse(PortPlan plan) {
+  private void addRejectRules(PortPlan plan) {
     var refusal = "REJECT --reject-with icmp" + (family == Family.IPV4 ? "" : "6") + "-port-unreachable";
     plan.addresses().cluster().forEach(address ->
-        filter(SERVICES, to(plan, address, " has no endpoints") + refusal));
+        filter(SERVICES, matchPrefix(plan, address, " has no endpoints") + refusal));
     for (var addresses : List.of(plan.addresses().external(), plan.addresses().balancer())) {
-      addresses.forEach(address -> filter(OUTSIDE, to(plan, address, " has no endpoints") + refusal));
+      addresses.forEach(address -> filter(EXTERNAL_SERVICES, matchPrefix(plan, address, " has no endpoints")
+          + refusal));
     }
     if (plan.addresses().nodePort() != 0) {
-      filter(OUTSIDE, protocol(plan) + comment(name(plan) + " has no endpoints") + "-m addrtype --dst-type LOCAL "
-          + port(plan, plan.addresses().nodePort()) + "-j " + refusal);
+      filter(EXTERNAL_SERVICES, protocol(plan) + comment(name(plan) + " has no endpoints")
+          + "-m addrtype --dst-type LOCAL " + port(plan, plan.addresses().nodePort()) + "-j " + refusal);
     }
   }
 
-  private void inner(PortPlan plan, String chain) {
+  private void addClusterIpRules(PortPlan plan, String chain) {
     for (var address : plan.addresses().cluster()) {
       pods.forEach(network ->
-          nat(SERVICES, "! -s " + network + " " + to(plan, address, " cluster IP") + "KUBE-MARK-MASQ"));
-      nat(SERVICES, to(plan, address, " cluster IP") + chain);
+          nat(SERVICES, "! -s " + network + " " + matchPrefix(plan, address, " cluster IP") + "KUBE-MARK-MASQ"));
+      nat(SERVICES, matchPrefix(plan, address, " cluster IP") + chain);
     }
   }
 
   /** Adds the chain for {@code internalTrafficPolicy: Local}, and returns its name. */
-  private String local(PortPlan plan) {
+  private String addLocalChain(PortPlan plan) {
     var chain = ChainName.of("SVL", name(plan), plan.name().protocol());
     if (plan.here().isEmpty()) {
       nat(chain, comment(name(plan) + " has no local endpoints") + "-j KUBE-MARK-DROP");
@@ -132,8 +134,8 @@ public final class ServiceChains {
     return chain;
   }
 
-  private void external(PortPlan plan, String address, String service) {
-    var match = to(plan, address, " external IP");
+  private void addExternalIpRules(PortPlan plan, String address, String service) {
+    var match = matchPrefix(plan, address, " external IP");
     var condition = match.substring(0, match.length() - "-j ".length());
     boolean local = plan.policy().outerLocal();
     if (!local) {
@@ -144,7 +146,7 @@ public final class ServiceChains {
     nat(SERVICES, condition + "-m addrtype --dst-type LOCAL -j " + next);
   }
 
-  private void guard(PortPlan plan, String service) {
+  private void addFirewallChain(PortPlan plan, String service) {
     var chain = ChainName.of("FW", name(plan), plan.name().protocol());
     var commentText = comment(name(plan) + " loadbalancer IP");
     if (!plan.policy().outerLocal()) {
@@ -163,7 +165,7 @@ public final class ServiceChains {
     nat(chain, commentText + "-j KUBE-MARK-DROP");
   }
 
-  private void nodePort(PortPlan plan, String service) {
+  private void addNodePortRules(PortPlan plan, String service) {
     var match = protocol(plan) + comment(name(plan)) + port(plan, plan.addresses().nodePort()) + "-j ";
     boolean local = plan.policy().outerLocal();
     nat(NODE_PORTS, (local ? "-s " + (family == Family.IPV4 ? "127.0.0.0/8" : "::1/128") + " " : "") + match
@@ -171,7 +173,7 @@ public final class ServiceChains {
     nat(NODE_PORTS, match + (local ? ChainName.of("XLB", name(plan), plan.name().protocol()) : service));
   }
 
-  private void outer(PortPlan plan, String service) {
+  private void addExternalLocalChain(PortPlan plan, String service) {
     var chain = ChainName.of("XLB", name(plan), plan.name().protocol());
     pods.forEach(network -> nat(chain, "-s " + network + " "
         + comment("Redirect pods trying to reach external loadbalancer VIP to clusterIP") + "-j " + service));
@@ -225,7 +227,7 @@ public final class ServiceChains {
     return String.format(Locale.ROOT, "%.11f", Math.round(written * (1L << 31)) / (double) (1L << 31));
   }
 
-  private String to(PortPlan plan, String address, String commentText) {
+  private String matchPrefix(PortPlan plan, String address, String commentText) {
     return "-d " + host(address) + " " + protocol(plan) + comment(name(plan) + commentText)
         + port(plan, plan.addresses().port())
         + "-j ";

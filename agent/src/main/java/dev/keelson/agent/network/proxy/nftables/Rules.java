@@ -1,7 +1,7 @@
 package dev.keelson.agent.network.proxy.nftables;
 
+import dev.keelson.agent.network.firewall.CombinedRules;
 import dev.keelson.agent.network.firewall.Family;
-import dev.keelson.agent.network.firewall.PartedRules;
 import dev.keelson.agent.network.firewall.RuleSet;
 import dev.keelson.agent.network.firewall.RuleSetBuilder;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
@@ -19,22 +19,22 @@ public final class Rules {
 
   private final RuleSetBuilder ruleSetBuilder;
   private final NodeLocation nodeLocation;
-  private final Shares addresses;
-  private final Shares nodePorts;
+  private final SharedChains addresses;
+  private final SharedChains nodePorts;
 
   private Rules(RuleSetBuilder ruleSetBuilder, NodeLocation nodeLocation) {
     this.ruleSetBuilder = ruleSetBuilder;
     this.nodeLocation = nodeLocation;
-    this.addresses = Shares.ofAddresses(ruleSetBuilder);
-    this.nodePorts = Shares.ofNodePorts(ruleSetBuilder);
+    this.addresses = SharedChains.ofAddresses(ruleSetBuilder);
+    this.nodePorts = SharedChains.ofNodePorts(ruleSetBuilder);
   }
 
   /** Returns the rules of all services, with one part for each service. */
-  public static PartedRules<ObjectKey> all(
+  public static CombinedRules<ObjectKey> all(
       Map<ObjectKey, List<PortPlan>> services, NodeLocation nodeLocation, Family family) {
     var frame = new RuleSetBuilder(TABLE, family);
-    Frame.write(frame, nodeLocation);
-    var all = new PartedRules<ObjectKey>(frame.build());
+    FixedChains.write(frame, nodeLocation);
+    var all = new CombinedRules<ObjectKey>(frame.build());
     services.forEach((service, plans) -> all.add(service, of(plans, nodeLocation, family)));
     return all;
   }
@@ -51,7 +51,7 @@ public final class Rules {
   }
 
   /** Returns an empty table. */
-  public static RuleSet none(Family family) {
+  public static RuleSet empty(Family family) {
     return new RuleSetBuilder(TABLE, family).build();
   }
 
@@ -61,56 +61,56 @@ public final class Rules {
     for (var address : plan.addresses().cluster()) {
       ruleSetBuilder.put("addresses", address);
       if (!plan.everywhere().isEmpty()) {
-        inner(plan, destination(plan, address));
+        addClusterIp(plan, destination(plan, address));
       }
     }
     Stream.concat(plan.addresses().external().stream(), plan.addresses().balancer().stream()).distinct()
-        .forEach(address -> outer(plan, address));
+        .forEach(address -> addExternalIp(plan, address));
     // Without endpoints, no process listens on the node's port either, and the kernel rejects the connection by itself.
     if (plan.addresses().nodePort() != 0 && !plan.everywhere().isEmpty()) {
-      nodePort(plan, plan.name().protocol() + " . " + plan.addresses().nodePort());
+      addNodePort(plan, plan.name().protocol() + " . " + plan.addresses().nodePort());
     }
   }
 
-  private void inner(PortPlan plan, String destination) {
+  private void addClusterIp(PortPlan plan, String destination) {
     boolean local = plan.policy().innerLocal();
     var endpoints = local ? plan.here() : plan.everywhere();
     if (endpoints.isEmpty()) {
       ruleSetBuilder.put("services", destination, "drop");
-    } else if (wantsEqualShares(plan, endpoints)) {
+    } else if (usesSharedChains(plan, endpoints)) {
       addresses.distribute(destination, endpoints);
     } else {
-      ruleSetBuilder.put("services", destination, local ? chains(plan).here() : chains(plan).everywhere());
+      ruleSetBuilder.put("services", destination, local ? chains(plan).localChain() : chains(plan).clusterChain());
     }
   }
 
-  private void outer(PortPlan plan, String address) {
+  private void addExternalIp(PortPlan plan, String address) {
     var destination = destination(plan, address);
     if (plan.everywhere().isEmpty()) {
       ruleSetBuilder.put("refused", destination);
     } else if (plan.addresses().balancer().contains(address) && plan.policy().sourceRanges().isPresent()) {
-      ruleSetBuilder.put("services", destination, chains(plan).guarded(plan.policy().sourceRanges().get()));
-    } else if (!plan.policy().outerLocal() && wantsEqualShares(plan, plan.everywhere())) {
+      ruleSetBuilder.put("services", destination, chains(plan).sourceRangeChain(plan.policy().sourceRanges().get()));
+    } else if (!plan.policy().outerLocal() && usesSharedChains(plan, plan.everywhere())) {
       addresses.distribute(destination, plan.everywhere());
     } else {
-      ruleSetBuilder.put("services", destination, chains(plan).outer());
+      ruleSetBuilder.put("services", destination, chains(plan).externalChain());
     }
   }
 
-  private void nodePort(PortPlan plan, String destination) {
-    if (!plan.policy().outerLocal() && wantsEqualShares(plan, plan.everywhere())) {
+  private void addNodePort(PortPlan plan, String destination) {
+    if (!plan.policy().outerLocal() && usesSharedChains(plan, plan.everywhere())) {
       nodePorts.distribute(destination, plan.everywhere());
     } else {
-      ruleSetBuilder.put("node-ports", destination, chains(plan).outer());
+      ruleSetBuilder.put("node-ports", destination, chains(plan).externalChain());
     }
   }
 
-  private static boolean wantsEqualShares(PortPlan plan, List<ProxyEndpoint> endpoints) {
-    return plan.policy().affinitySeconds() == 0 && endpoints.size() <= Shares.ENDPOINTS_MAX;
+  private static boolean usesSharedChains(PortPlan plan, List<ProxyEndpoint> endpoints) {
+    return plan.policy().affinitySeconds() == 0 && endpoints.size() <= SharedChains.ENDPOINTS_MAX;
   }
 
-  private OwnChains chains(PortPlan plan) {
-    return new OwnChains(ruleSetBuilder, nodeLocation, plan);
+  private PortChains chains(PortPlan plan) {
+    return new PortChains(ruleSetBuilder, nodeLocation, plan);
   }
 
   private static String destination(PortPlan plan, String address) {

@@ -36,14 +36,14 @@ public final class ClusterAddresses {
   private static final ObjectKey NODE_DNS = new ObjectKey("kube-system", KubeletNodes.DNS_SERVICE);
 
   private final Optional<InetAddress> dns;
-  private final Holders<InetAddress> clusterIps = new Holders<>();
-  private final Holders<InetAddress> balancerIps = new Holders<>();
-  private final Holders<Port> nodePorts = new Holders<>();
-  private final Holders<Destination> externalClaims = new Holders<>();
-  private final Holders<Destination> balancerClaims = new Holders<>();
+  private final ServiceIndex<InetAddress> clusterIps = new ServiceIndex<>();
+  private final ServiceIndex<InetAddress> balancerIps = new ServiceIndex<>();
+  private final ServiceIndex<Port> nodePorts = new ServiceIndex<>();
+  private final ServiceIndex<Destination> externalClaims = new ServiceIndex<>();
+  private final ServiceIndex<Destination> balancerClaims = new ServiceIndex<>();
   /** Both kinds of claims by address and by port, to find the services that a change affects. */
-  private final Holders<InetAddress> claimedAddresses = new Holders<>();
-  private final Holders<Port> claimedPorts = new Holders<>();
+  private final ServiceIndex<InetAddress> claimedAddresses = new ServiceIndex<>();
+  private final ServiceIndex<Port> claimedPorts = new ServiceIndex<>();
   /** The creation times of the services with claims. */
   private final Map<ObjectKey, String> created = new HashMap<>();
   private NodeAddresses nodes = NodeAddresses.NONE;
@@ -155,7 +155,7 @@ public final class ClusterAddresses {
       if (key.equals(NODE_DNS) && dns.equals(Optional.of(destination.address()))) {
         continue;
       }
-      ofTheCluster(key, destination).or(() -> ofAnotherService(key, destination, external)).ifPresentOrElse(
+      clusterConflict(key, destination).or(() -> serviceConflict(key, destination, external)).ifPresentOrElse(
           owner -> ignored.accept("%s %s is ignored for port %d/%s: it is %s".formatted(
               external ? "External IP" : "Load balancer IP", IpSyntax.text(destination.address()),
               destination.port().number(), destination.port().protocol().toUpperCase(Locale.ROOT), owner)),
@@ -164,7 +164,7 @@ public final class ClusterAddresses {
     return permitted;
   }
 
-  private Optional<String> ofTheCluster(ObjectKey key, Destination destination) {
+  private Optional<String> clusterConflict(ObjectKey key, Destination destination) {
     var address = destination.address();
     var port = destination.port();
     if (!clusterIps.of(address).isEmpty() || dns.equals(Optional.of(address))) {
@@ -189,7 +189,7 @@ public final class ClusterAddresses {
   }
 
   /** Describes a conflict with another service, without naming it: its namespace may be another tenant's. */
-  private Optional<String> ofAnotherService(ObjectKey key, Destination destination, boolean external) {
+  private Optional<String> serviceConflict(ObjectKey key, Destination destination, boolean external) {
     var balanced = balancerIps.of(destination.address());
     // Some load balancers publish the addresses of the nodes, whose other ports remain free.
     boolean wholeAddress = !balanced.isEmpty() && !balanced.contains(key) && !nodes.isNode(destination.address());

@@ -65,7 +65,7 @@ public final class Planner {
       for (var family : Family.values()) {
         var portAddresses = portAddresses(service, port, family);
         if (!portAddresses.cluster().isEmpty()) {
-          var candidates = Choice.reachable(candidates(slices, name, family, nodeLocation), unreachable);
+          var candidates = EndpointSelection.reachable(candidates(slices, name, family, nodeLocation), unreachable);
           var policy = Objects.requireNonNull(policies.get(family));
           rules += rules(portAddresses, policy, candidates.size());
           if (rules > RULES_MAX) {
@@ -73,8 +73,8 @@ public final class Planner {
                 + " rules; reduce its ports, external IPs, source ranges or endpoints");
           }
           plans.add(new PortPlan(name, family, portAddresses, policy,
-              Choice.everywhere(candidates, nodeLocation), Choice.here(candidates),
-              Choice.answering(candidates)));
+              EndpointSelection.clusterWide(candidates, nodeLocation), EndpointSelection.local(candidates),
+              EndpointSelection.serving(candidates)));
         }
       }
     }

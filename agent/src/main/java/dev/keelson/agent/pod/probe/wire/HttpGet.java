@@ -8,9 +8,9 @@ import dev.keelson.serving.http.client.ClientConnection;
 import dev.keelson.serving.http.client.ClientRequest;
 import dev.keelson.serving.http.client.DialException;
 import dev.keelson.serving.http.client.MalformedResponseException;
-import dev.keelson.serving.http.client.Parsing;
 import dev.keelson.serving.http.client.Sockets;
-import dev.keelson.serving.http.tls.AnyCertificate;
+import dev.keelson.serving.http.client.Strictness;
+import dev.keelson.serving.http.tls.TrustAllCertificates;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
@@ -35,11 +35,11 @@ import javax.net.ssl.SSLException;
  */
 public record HttpGet(String scheme, String host, int port, String target, List<Field> headers) {
   private static final int REDIRECTS_MAX = 10;
-  private static final String AWAITING = " (Client.Timeout exceeded while awaiting headers)";
+  private static final String TIMEOUT_SUFFIX = " (Client.Timeout exceeded while awaiting headers)";
 
   /** Created when the first HTTPS probe needs it. */
   private static final class Tls {
-    private static final SSLContext ANY = AnyCertificate.context();
+    private static final SSLContext TRUST_ALL = TrustAllCertificates.context();
   }
 
   public HttpGet {
@@ -60,12 +60,12 @@ public record HttpGet(String scheme, String host, int port, String target, List<
   private static List<Field> headers(HTTPGetAction action, String agent) {
     var headers = new ArrayList<Field>();
     action.httpHeaders().forEach(each -> headers.add(new Field(each.name(), each.value())));
-    usual(headers, "User-Agent", agent);
-    usual(headers, "Accept", "*/*");
+    addDefault(headers, "User-Agent", agent);
+    addDefault(headers, "Accept", "*/*");
     return headers;
   }
 
-  private static void usual(List<Field> headers, String name, String value) {
+  private static void addDefault(List<Field> headers, String name, String value) {
     if (headers.stream().noneMatch(each -> each.name().equalsIgnoreCase(name))) {
       headers.add(new Field(name, value));
     }
@@ -86,42 +86,42 @@ public record HttpGet(String scheme, String host, int port, String target, List<
 
   /** Returns the response after all redirects; fails with the messages of Go's client. */
   public HttpReply send(Deadline deadline) throws IOException {
-    var at = this;
+    var current = this;
     for (int hops = 0; hops < REDIRECTS_MAX; hops++) {
-      var reply = at.sendOnce(deadline);
-      var next = at.redirected(reply);
+      var reply = current.sendOnce(deadline);
+      var next = current.redirected(reply);
       if (next.isEmpty()) {
         return reply;
       }
-      at = next.get();
+      current = next.get();
     }
-    throw new IOException("Get \"" + at.target + "\": stopped after " + REDIRECTS_MAX + " redirects");
+    throw new IOException("Get \"" + current.target + "\": stopped after " + REDIRECTS_MAX + " redirects");
   }
 
   private Optional<HttpGet> redirected(HttpReply reply) {
-    boolean away = switch (reply.status()) {
+    boolean isRedirect = switch (reply.status()) {
       case 301, 302, 303, 307, 308 -> !reply.location().isEmpty();
       default -> false;
     };
-    if (!away) {
+    if (!isRedirect) {
       return Optional.empty();
     }
     try {
       var to = URI.create(url()).resolve(reply.location());
-      return host.equals(bare(to.getHost())) ? Optional.of(at(to)) : Optional.empty();
+      return host.equals(withoutBrackets(to.getHost())) ? Optional.of(withUrl(to)) : Optional.empty();
     } catch (IllegalArgumentException unreadable) {
       return Optional.empty();
     }
   }
 
-  private static String bare(String host) {
+  private static String withoutBrackets(String host) {
     return host == null ? "" : host.replaceAll("[\\[\\]]", "");
   }
 
-  private HttpGet at(URI to) {
-    int usual = to.getScheme().equals("https") ? 443 : 80;
+  private HttpGet withUrl(URI to) {
+    int defaultPort = to.getScheme().equals("https") ? 443 : 80;
     var query = to.getRawQuery() == null ? "" : "?" + to.getRawQuery();
-    return new HttpGet(to.getScheme(), host, to.getPort() < 0 ? usual : to.getPort(),
+    return new HttpGet(to.getScheme(), host, to.getPort() < 0 ? defaultPort : to.getPort(),
         target(to.getRawPath() + query), headers);
   }
 
@@ -131,7 +131,7 @@ public record HttpGet(String scheme, String host, int port, String target, List<
 
   private HttpReply sendOnce(Deadline deadline) throws IOException {
     try (var plain = Dial.to(host, port, deadline); var connection = open(plain, deadline)) {
-      return HttpReply.read(connection, connection.send(request(), Parsing.LENIENT));
+      return HttpReply.read(connection, connection.send(request(), Strictness.LENIENT));
     } catch (IOException failure) {
       throw new IOException("Get \"" + url() + "\": " + message(failure), failure);
     }
@@ -139,8 +139,8 @@ public record HttpGet(String scheme, String host, int port, String target, List<
 
   private static String message(IOException failure) {
     return switch (failure) {
-      case DialException dial -> dial.getMessage() + (dial.isTimeout() ? AWAITING : "");
-      case SocketTimeoutException _ -> "context deadline exceeded" + AWAITING;
+      case DialException dial -> dial.getMessage() + (dial.isTimeout() ? TIMEOUT_SUFFIX : "");
+      case SocketTimeoutException _ -> "context deadline exceeded" + TIMEOUT_SUFFIX;
       case SSLException refused -> String.valueOf(refused.getMessage()).contains("unrecognized SSL message")
           ? "http: server gave HTTP response to HTTPS client" : "tls: " + refused.getMessage();
       case EOFException _ -> "EOF";
@@ -152,7 +152,7 @@ public record HttpGet(String scheme, String host, int port, String target, List<
 
   private ClientConnection open(Socket plain, Deadline deadline) throws IOException {
     var socket = scheme.equals("https")
-        ? Sockets.secure(Tls.ANY, plain, host, false, Duration.ofMillis(deadline.millis())) : plain;
+        ? Sockets.startTls(Tls.TRUST_ALL, plain, host, false, Duration.ofMillis(deadline.millis())) : plain;
     return new ClientConnection(socket, deadline.input(socket), socket.getOutputStream());
   }
 
@@ -175,7 +175,7 @@ public record HttpGet(String scheme, String host, int port, String target, List<
       return new Header(field.name(), field.value());
     } catch (IllegalArgumentException invalid) {
       throw new IOException("net/http: invalid header field "
-          + (Header.isName(field.name()) ? "value for" : "name") + " \"" + field.name() + "\"", invalid);
+          + (Header.isValidName(field.name()) ? "value for" : "name") + " \"" + field.name() + "\"", invalid);
     }
   }
 }

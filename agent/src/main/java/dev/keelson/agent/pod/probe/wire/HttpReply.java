@@ -24,11 +24,11 @@ public record HttpReply(int status, String location, String body) {
   /** Drains the start of the body, because a server gets an error if the connection closes while it writes. */
   private static String body(InputStream in, long length) throws IOException {
     try {
-      long there = length < 0 ? in.available() : length;
-      return new String(in.readNBytes((int) Math.min(there, BODY_MAX)), StandardCharsets.UTF_8);
-    } catch (SocketTimeoutException late) {
+      long readable = length < 0 ? in.available() : length;
+      return new String(in.readNBytes((int) Math.min(readable, BODY_MAX)), StandardCharsets.UTF_8);
+    } catch (SocketTimeoutException timeout) {
       throw new IOException(
-          "context deadline exceeded (Client.Timeout or context cancellation while reading body)", late);
+          "context deadline exceeded (Client.Timeout or context cancellation while reading body)", timeout);
     }
   }
 }

@@ -30,32 +30,32 @@ final class AuthFiles {
   CompletableFuture<Boolean> create(TreePath path, byte[] json) {
     return ensureLayout().thenCompose(_ -> service.submit(
         new TreeCommand.Create(path, false, Bytes.wrap(json), service.permanent())))
-        .thenApply(reply -> happened(reply, TreeRefusal.Code.NODE_EXIST));
+        .thenApply(reply -> wasApplied(reply, TreeRefusal.Code.NODE_EXIST));
   }
 
   /** Returns false if the file has changed since the index. etcd would overwrite the concurrent change. */
   CompletableFuture<Boolean> replace(TreePath path, long index, byte[] json) {
     return service.submit(new TreeCommand.CompareAndSwap(
         path, new Comparison(Bytes.EMPTY, index), Bytes.wrap(json), service.permanent()))
-        .thenApply(reply -> happened(reply, TreeRefusal.Code.TEST_FAILED, TreeRefusal.Code.KEY_NOT_FOUND));
+        .thenApply(reply -> wasApplied(reply, TreeRefusal.Code.TEST_FAILED, TreeRefusal.Code.KEY_NOT_FOUND));
   }
 
   /** Returns false if the file does not exist. */
   CompletableFuture<Boolean> delete(TreePath path) {
     return ensureLayout().thenCompose(_ -> service.submit(
             new TreeCommand.Delete(path, false, false, service.nowNanos())))
-        .thenApply(reply -> happened(reply, TreeRefusal.Code.KEY_NOT_FOUND));
+        .thenApply(reply -> wasApplied(reply, TreeRefusal.Code.KEY_NOT_FOUND));
   }
 
   CompletableFuture<Void> setEnabled(boolean on) {
     return ensureLayout().thenCompose(_ -> service.submit(new TreeCommand.Update(
         AuthTree.ENABLED, Bytes.utf8(Boolean.toString(on)), service.permanent())))
-        .thenAccept(AuthFiles::happened);
+        .thenAccept(AuthFiles::wasApplied);
   }
 
   /** Creates missing directories and the "enabled" file in etcd's order, because each advances the index. */
   private CompletableFuture<Void> ensureLayout() {
-    return tree.hasSwitch() ? DONE : directory(AuthTree.HOME)
+    return tree.hasEnabledFile() ? DONE : directory(AuthTree.HOME)
         .thenCompose(_ -> directory(AuthTree.USERS))
         .thenCompose(_ -> directory(AuthTree.ROLES))
         .thenCompose(_ -> createIfAbsent(AuthTree.ENABLED, false, Bytes.utf8("false")));
@@ -67,10 +67,10 @@ final class AuthFiles {
 
   private CompletableFuture<Void> createIfAbsent(TreePath path, boolean dir, Bytes value) {
     return service.submit(new TreeCommand.Create(path, dir, value, service.permanent()))
-        .thenAccept(reply -> happened(reply, TreeRefusal.Code.NODE_EXIST));
+        .thenAccept(reply -> wasApplied(reply, TreeRefusal.Code.NODE_EXIST));
   }
 
-  private static boolean happened(TreeReply reply, TreeRefusal.Code... expected) {
+  private static boolean wasApplied(TreeReply reply, TreeRefusal.Code... expected) {
     if (reply instanceof TreeReply.Refused(var refusal)) {
       for (var code : expected) {
         if (refusal.code() == code) {

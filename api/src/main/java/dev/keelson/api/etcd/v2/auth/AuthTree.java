@@ -31,39 +31,40 @@ public final class AuthTree implements CommitListener {
   private static final Bytes TRUE = Bytes.utf8("true");
 
   private final Tree tree;
-  private final AtomicReference<Known> known;
+  private final AtomicReference<AuthData> known;
   private final AtomicLong version = new AtomicLong();
 
   /** A file's content and the index of its last change. */
-  record Kept<T>(T value, long index) {}
+  record Versioned<T>(T value, long index) {}
 
   /** The user and role files by name. {@code enabled} is empty until its file exists. */
-  private record Known(Optional<Boolean> enabled, ConcurrentNavigableMap<Bytes, Kept<User>> users,
-      ConcurrentNavigableMap<Bytes, Kept<Role>> roles) {
-    static Known nothing() {
-      return new Known(Optional.empty(), new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>());
+  private record AuthData(Optional<Boolean> enabled, ConcurrentNavigableMap<Bytes, Versioned<User>> users,
+      ConcurrentNavigableMap<Bytes, Versioned<Role>> roles) {
+    static AuthData empty() {
+      return new AuthData(Optional.empty(), new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>());
     }
 
-    Known after(TreeNode node) {
+    AuthData after(TreeNode node) {
       if (node.dir()) {
         return this;
       }
       var path = node.path();
       if (path.equals(ENABLED)) {
-        return new Known(node.value().map(TRUE::equals), users, roles);
+        return new AuthData(node.value().map(TRUE::equals), users, roles);
       }
       if (path.parent().equals(USERS)) {
-        keep(users, node, node.value().map(Bytes::array).map(User::decode));
+        putOrRemove(users, node, node.value().map(Bytes::array).map(User::decode));
       } else if (path.parent().equals(ROLES)) {
-        keep(roles, node, node.value().map(Bytes::array).map(Role::decode));
+        putOrRemove(roles, node, node.value().map(Bytes::array).map(Role::decode));
       }
       return this;
     }
 
     /** The event of a removal has no value. */
-    private static <T> void keep(ConcurrentNavigableMap<Bytes, Kept<T>> files, TreeNode node, Optional<T> value) {
+    private static <T> void putOrRemove(ConcurrentNavigableMap<Bytes, Versioned<T>> files, TreeNode node,
+        Optional<T> value) {
       value.ifPresentOrElse(
-          some -> files.put(node.path().name(), new Kept<>(some, node.modifiedIndex())),
+          some -> files.put(node.path().name(), new Versioned<>(some, node.modifiedIndex())),
           () -> files.remove(node.path().name()));
     }
   }
@@ -78,12 +79,12 @@ public final class AuthTree implements CommitListener {
     this.known = new AtomicReference<>(read(tree));
   }
 
-  private static Known read(Tree tree) {
-    return tree.all(Namespace.AUTH).stream().reduce(Known.nothing(), Known::after, (_, last) -> last);
+  private static AuthData read(Tree tree) {
+    return tree.all(Namespace.AUTH).stream().reduce(AuthData.empty(), AuthData::after, (_, last) -> last);
   }
 
   /** Whether the "enabled" file exists. */
-  boolean hasSwitch() {
+  boolean hasEnabledFile() {
     return known.get().enabled().isPresent();
   }
 
@@ -95,30 +96,30 @@ public final class AuthTree implements CommitListener {
     return known.get().enabled().orElse(false);
   }
 
-  Optional<Kept<User>> user(String name) {
+  Optional<Versioned<User>> user(String name) {
     return Optional.ofNullable(known.get().users().get(Bytes.utf8(name)));
   }
 
-  Optional<Kept<Role>> role(String name) {
+  Optional<Versioned<Role>> role(String name) {
     return name.equals(Role.ROOT.name())
-        ? Optional.of(new Kept<>(Role.ROOT, 0))
+        ? Optional.of(new Versioned<>(Role.ROOT, 0))
         : Optional.ofNullable(known.get().roles().get(Bytes.utf8(name)));
   }
 
   /** Returns the users in order. As in every v2 listing, names that begin with an underscore are hidden. */
   List<User> users() {
-    return shown(known.get().users().values()).filter(user -> !isHidden(user.name())).toList();
+    return values(known.get().users().values()).filter(user -> !isHidden(user.name())).toList();
   }
 
   /** Returns the roles in order, including root. */
   List<Role> roles() {
     var all = new ConcurrentSkipListMap<>(known.get().roles());
-    all.put(Bytes.utf8(Role.ROOT.name()), new Kept<>(Role.ROOT, 0));
-    return shown(all.values()).filter(role -> !isHidden(role.name())).toList();
+    all.put(Bytes.utf8(Role.ROOT.name()), new Versioned<>(Role.ROOT, 0));
+    return values(all.values()).filter(role -> !isHidden(role.name())).toList();
   }
 
-  private static <T> Stream<T> shown(Collection<Kept<T>> files) {
-    return files.stream().map(Kept::value);
+  private static <T> Stream<T> values(Collection<Versioned<T>> files) {
+    return files.stream().map(Versioned::value);
   }
 
   private static boolean isHidden(String name) {

@@ -7,8 +7,8 @@ import java.util.List;
  * A v2 role, stored in the tree in etcd's format: the patterns of the keys that may be read and written. A pattern that
  * ends with {@code *} matches all keys with that prefix.
  */
-record Role(String name, Names read, Names write) {
-  private static final Names EVERYTHING = Names.of(List.of("/*"));
+record Role(String name, NameList read, NameList write) {
+  private static final NameList EVERYTHING = NameList.of(List.of("/*"));
   private static final String ANY = "*";
 
   /** The root role, which allows everything and is not stored in the tree. */
@@ -20,7 +20,7 @@ record Role(String name, Names read, Names write) {
   /** A request to create or change a role. */
   record Desired(Role role, Role grant, Role revoke) {
     static Desired read(byte[] json) {
-      var fields = Fields.read(json);
+      var fields = JsonFields.read(json);
       var name = fields.text("role");
       return new Desired(permissions(name, fields, "permissions"), permissions(name, fields, "grant"),
           permissions(name, fields, "revoke"));
@@ -32,11 +32,11 @@ record Role(String name, Names read, Names write) {
   }
 
   static Role decode(byte[] json) {
-    var fields = Fields.read(json);
+    var fields = JsonFields.read(json);
     return permissions(fields.text("role"), fields, "permissions");
   }
 
-  private static Role permissions(String name, Fields fields, String which) {
+  private static Role permissions(String name, JsonFields fields, String which) {
     var keys = fields.object(which).object("kv");
     return new Role(name, keys.names("read"), keys.names("write"));
   }
@@ -62,21 +62,21 @@ record Role(String name, Names read, Names write) {
    * Whether a request is allowed.
    *
    * @param key the path as requested, including a trailing slash
-   * @param all whether it affects everything below the key; then a pattern must match all of that too
+   * @param recursive whether it affects everything below the key; then a pattern must match all of that too
    */
-  boolean permits(String key, boolean writes, boolean all) {
+  boolean permits(String key, boolean writes, boolean recursive) {
     return name.equals(ROOT.name) || (writes ? write : read).list().stream().anyMatch(pattern -> pattern.endsWith(ANY)
         ? key.startsWith(pattern.substring(0, pattern.length() - 1))
-        : !all && key.equals(pattern) && !pattern.isEmpty());
+        : !recursive && key.equals(pattern) && !pattern.isEmpty());
   }
 
-  Role after(Desired desired) {
-    var reads = read.with(desired.grant.read, pattern -> refuseTwice("read", pattern));
-    var writes = write.with(desired.grant.write, pattern -> refuseTwice("write", pattern));
+  Role updatedBy(Desired desired) {
+    var reads = read.with(desired.grant.read, pattern -> refuseDuplicate("read", pattern));
+    var writes = write.with(desired.grant.write, pattern -> refuseDuplicate("write", pattern));
     return new Role(name, reads.without(desired.revoke.read, _ -> { }), writes.without(desired.revoke.write, _ -> { }));
   }
 
-  private static void refuseTwice(String access, String pattern) {
+  private static void refuseDuplicate(String access, String pattern) {
     throw new AuthRefusal(409, "auth: Granting duplicate " + access + " permission " + pattern);
   }
 }

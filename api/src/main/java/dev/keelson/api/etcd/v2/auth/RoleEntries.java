@@ -65,7 +65,7 @@ final class RoleEntries implements Entries {
   private CompletableFuture<Role> change(Role.Desired desired) {
     var name = desired.role().name();
     var old = tree.role(name).orElseThrow(() -> missing(name));
-    var next = old.value().after(desired);
+    var next = old.value().updatedBy(desired);
     if (next.equals(old.value())) {
       throw new AuthRefusal(400, "auth: Role not updated. Use grant/revoke to update the role.");
     }

@@ -9,7 +9,7 @@ import java.util.List;
  * @param passwordHash a bcrypt hash
  * @param roles role names; the roles need not exist
  */
-record User(String name, String passwordHash, Names roles) {
+record User(String name, String passwordHash, NameList roles) {
   /** This user always has the role of the same name, whatever the tree contains. */
   static final String ROOT = "root";
 
@@ -19,9 +19,9 @@ record User(String name, String passwordHash, Names roles) {
    * @param password empty to keep the password
    * @param roles the roles of a new user
    */
-  record Desired(String name, String password, Names roles, Names grant, Names revoke) {
+  record Desired(String name, String password, NameList roles, NameList grant, NameList revoke) {
     static Desired read(byte[] json) {
-      var fields = Fields.read(json);
+      var fields = JsonFields.read(json);
       return new Desired(fields.text("user"), fields.text("password"), fields.names("roles"), fields.names("grant"),
           fields.names("revoke"));
     }
@@ -32,8 +32,8 @@ record User(String name, String passwordHash, Names roles) {
   }
 
   static User decode(byte[] json) {
-    var fields = Fields.read(json);
-    return new User(fields.text("user"), fields.text("password"), fields.names("roles")).withRootsRole();
+    var fields = JsonFields.read(json);
+    return new User(fields.text("user"), fields.text("password"), fields.names("roles")).withRootRole();
   }
 
   byte[] encode() {
@@ -42,9 +42,9 @@ record User(String name, String passwordHash, Names roles) {
     return json.closeObject().bytes();
   }
 
-  User withRootsRole() {
+  User withRootRole() {
     return name.equals(ROOT) && !isRoot()
-        ? new User(name, passwordHash, roles.with(Names.of(List.of(Role.ROOT.name())), _ -> { }))
+        ? new User(name, passwordHash, roles.with(NameList.of(List.of(Role.ROOT.name())), _ -> { }))
         : this;
   }
 
@@ -53,7 +53,7 @@ record User(String name, String passwordHash, Names roles) {
   }
 
   /** Returns the user with the requested role changes and the given password hash. */
-  User after(Desired desired, String hash) {
+  User updatedBy(Desired desired, String hash) {
     var granted = roles.with(desired.grant(), role -> {
       throw new AuthRefusal(409, "auth: Granting duplicate role " + role + " for user " + name);
     });

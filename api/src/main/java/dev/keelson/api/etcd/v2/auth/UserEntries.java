@@ -30,7 +30,8 @@ final class UserEntries implements Entries {
     }
     json.openArray();
     users.forEach(user -> write(json, user,
-        user.roles().list().stream().flatMap(role -> tree.role(role).stream()).map(AuthTree.Kept::value).toList()));
+        user.roles().list().stream().flatMap(role -> tree.role(role).stream()).map(AuthTree.Versioned::value)
+        .toList()));
     return json.closeArray().closeObject().line();
   }
 
@@ -53,7 +54,7 @@ final class UserEntries implements Entries {
     json.closeObject();
   }
 
-  private AuthTree.Kept<User> existing(String name) {
+  private AuthTree.Versioned<User> existing(String name) {
     return tree.user(name).orElseThrow(() -> new AuthRefusal(404, "auth: User " + name + " does not exist."));
   }
 
@@ -86,7 +87,7 @@ final class UserEntries implements Entries {
       throw new AuthRefusal(400, "auth: Cannot create user " + desired.name() + " with an empty password");
     }
     return passwords.hash(desired.password()).thenCompose(hash -> {
-      var user = new User(desired.name(), hash, desired.roles()).withRootsRole();
+      var user = new User(desired.name(), hash, desired.roles()).withRootRole();
       return files.create(path(user.name()), user.encode()).thenApply(created -> {
         if (!created) {
           throw new AuthRefusal(409, "auth: User " + desired.name() + " already exists.");
@@ -100,7 +101,7 @@ final class UserEntries implements Entries {
   private CompletableFuture<User> change(User.Desired desired) {
     var old = existing(desired.name());
     return hash(desired, old.value()).thenCompose(hash -> {
-      var next = old.value().after(desired, hash);
+      var next = old.value().updatedBy(desired, hash);
       if (next.equals(old.value())) {
         throw new AuthRefusal(400, "auth: User not updated. Use grant/revoke/password to update the user.");
       }
@@ -120,9 +121,9 @@ final class UserEntries implements Entries {
       if (name.equals(User.ROOT) && tree.isEnabled()) {
         throw rootIsNeeded();
       }
-      Optional<User> old = tree.user(name).map(AuthTree.Kept::value);
+      Optional<User> old = tree.user(name).map(AuthTree.Versioned::value);
       return files.delete(path(name)).thenCompose(deleted -> deleted && name.equals(User.ROOT) && tree.isEnabled()
-          ? bringBack(old)
+          ? restoreRoot(old)
           : CompletableFuture.completedFuture(deleted));
     }).thenAccept(deleted -> {
       if (!deleted) {
@@ -131,8 +132,8 @@ final class UserEntries implements Entries {
     });
   }
 
-  /** Restores root because authentication was enabled concurrently; see {@link Switch}. */
-  private CompletableFuture<Boolean> bringBack(Optional<User> root) {
+  /** Restores root because authentication was enabled concurrently; see {@link AuthToggle}. */
+  private CompletableFuture<Boolean> restoreRoot(Optional<User> root) {
     return root.map(user -> files.create(path(user.name()), user.encode()))
         .orElseGet(() -> CompletableFuture.completedFuture(false))
         .thenApply(_ -> {

@@ -2,9 +2,9 @@ package dev.keelson.api.etcd.v2.auth;
 
 import dev.keelson.api.etcd.auth.Credentials;
 import dev.keelson.api.etcd.auth.Passwords;
-import dev.keelson.api.etcd.auth.RootRights;
-import dev.keelson.api.etcd.page.Texts;
-import dev.keelson.api.etcd.v2.text.Answers;
+import dev.keelson.api.etcd.auth.RootCheck;
+import dev.keelson.api.etcd.page.TextResponses;
+import dev.keelson.api.etcd.v2.text.JsonResponses;
 import dev.keelson.serving.http.HttpCall;
 import java.util.Map;
 import java.util.Set;
@@ -29,9 +29,9 @@ public final class V2Guard {
 
   private final AuthTree tree;
   private final Passwords passwords;
-  private final RootRights v3;
+  private final RootCheck v3;
 
-  public V2Guard(AuthTree tree, Passwords passwords, RootRights v3) {
+  public V2Guard(AuthTree tree, Passwords passwords, RootCheck v3) {
     this.tree = tree;
     this.passwords = passwords;
     this.v3 = v3;
@@ -40,7 +40,7 @@ public final class V2Guard {
   /** Passes the result of a permission check to {@code then}. Responds with 500 if either fails. */
   public static void decide(HttpCall call, CompletableFuture<Boolean> admitted, Consumer<Boolean> then) {
     var _ = admitted.thenAccept(then).exceptionally(_ -> {
-      Texts.error(call, 500, "Internal Server Error");
+      TextResponses.error(call, 500, "Internal Server Error");
       return null;
     });
   }
@@ -50,8 +50,8 @@ public final class V2Guard {
   }
 
   /** Whether the file that enables or disables v2 authentication exists. */
-  public boolean hasSwitch() {
-    return tree.hasSwitch();
+  public boolean hasEnabledFile() {
+    return tree.hasEnabledFile();
   }
 
   /** Changes whenever permissions may have changed. */
@@ -60,13 +60,13 @@ public final class V2Guard {
   }
 
   /** Whether v2 authentication is disabled. */
-  public boolean isOpen() {
+  public boolean isAuthDisabled() {
     return !tree.isEnabled();
   }
 
   /** An operator who has enabled v3 authentication may believe that it protects the v2 keys too. */
   public void warnIfOnlyV3IsProtected() {
-    if (isOpen() && v3.isAuthEnabled()) {
+    if (isAuthDisabled() && v3.isAuthEnabled()) {
       LOG.warn("authentication is enabled for the v3 API but not for the v2 API: clients without a user can read and"
           + " write /v2/keys; enable v2 users (ETCDCTL_API=2 keelson-etcdctl -u root user add root,"
           + " then auth enable), or start"
@@ -78,20 +78,20 @@ public final class V2Guard {
    * Whether a request to {@code /v2/keys} is allowed.
    *
    * @param key the rest of the path, including any trailing slash
-   * @param all whether the request is recursive
+   * @param recursive whether the request is recursive
    */
-  public CompletableFuture<Boolean> mayUse(HttpCall call, String key, boolean all) {
+  public CompletableFuture<Boolean> mayUse(HttpCall call, String key, boolean recursive) {
     boolean writes = !READS.contains(call.method());
     if (!tree.isEnabled()) {
       return YES;
     }
-    return has(call, user -> user.roles().list().stream()
+    return authorize(call, user -> user.roles().list().stream()
         .flatMap(role -> tree.role(role).stream())
-        .anyMatch(role -> role.value().permits(key, writes, all)), () -> mayGuest(key, writes));
+        .anyMatch(role -> role.value().permits(key, writes, recursive)), () -> allowsGuest(key, writes));
   }
 
   /** As in etcd, the patterns of the role guest need not cover everything below the key. */
-  private boolean mayGuest(String key, boolean writes) {
+  private boolean allowsGuest(String key, boolean writes) {
     return tree.role(Role.GUEST.name()).filter(role -> role.value().permits(key, writes, false)).isPresent();
   }
 
@@ -101,7 +101,7 @@ public final class V2Guard {
       if (admitted) {
         then.run();
       } else {
-        Answers.message(call, insufficientCredentials().status(), insufficientCredentials().text(), Map.of());
+        JsonResponses.message(call, insufficientCredentials().status(), insufficientCredentials().text(), Map.of());
       }
     });
   }
@@ -110,36 +110,36 @@ public final class V2Guard {
     if (READS.contains(call.method())) {
       return YES;
     }
-    return v3.isAuthEnabled() || isOpen() ? isRootOfV3(call) : isRoot(call);
+    return v3.isAuthEnabled() || isAuthDisabled() ? isV3Root(call) : isRoot(call);
   }
 
   /** Whether a request to {@code /v2/auth} is allowed. */
   CompletableFuture<Boolean> mayManageUsers(HttpCall call) {
-    return tree.isEnabled() ? isRoot(call) : isRootOfV3(call);
+    return tree.isEnabled() ? isRoot(call) : isV3Root(call);
   }
 
   private CompletableFuture<Boolean> isRoot(HttpCall call) {
-    return has(call, User::isRoot, () -> false);
+    return authorize(call, User::isRoot, () -> false);
   }
 
   /** Whether the caller is a user that the predicate accepts; {@code guest} decides for callers without credentials. */
-  private CompletableFuture<Boolean> has(HttpCall call, Predicate<User> rights, BooleanSupplier guest) {
+  private CompletableFuture<Boolean> authorize(HttpCall call, Predicate<User> permitted, BooleanSupplier guest) {
     if (!call.header("authorization").orElse("").isEmpty()) {
-      return CredentialReader.of(call) instanceof Credentials.Password login ? fits(login, rights) : NO;
+      return CredentialReader.of(call) instanceof Credentials.Password login ? checkPassword(login, permitted) : NO;
     }
-    boolean admitted = call.clientCertificates().stream().limit(1).flatMap(own -> v3.named(own).stream())
+    boolean admitted = call.clientCertificates().stream().limit(1).flatMap(own -> v3.userOf(own).stream())
         .flatMap(name -> tree.user(name).stream()).findFirst()
-        .map(user -> rights.test(user.value())).orElseGet(guest::getAsBoolean);
+        .map(user -> permitted.test(user.value())).orElseGet(guest::getAsBoolean);
     return admitted ? YES : NO;
   }
 
   /** Hashing is slow, so the password is checked only if the user has sufficient permissions. */
-  private CompletableFuture<Boolean> fits(Credentials.Password login, Predicate<User> rights) {
-    return tree.user(login.user()).map(AuthTree.Kept::value).filter(rights)
-        .map(user -> passwords.fits(login.password(), user.passwordHash())).orElse(NO);
+  private CompletableFuture<Boolean> checkPassword(Credentials.Password login, Predicate<User> permitted) {
+    return tree.user(login.user()).map(AuthTree.Versioned::value).filter(permitted)
+        .map(user -> passwords.matches(login.password(), user.passwordHash())).orElse(NO);
   }
 
-  private CompletableFuture<Boolean> isRootOfV3(HttpCall call) {
-    return v3.isAuthEnabled() ? v3.has(CredentialReader.of(call)).exceptionally(_ -> false) : YES;
+  private CompletableFuture<Boolean> isV3Root(HttpCall call) {
+    return v3.isAuthEnabled() ? v3.isRoot(CredentialReader.of(call)).exceptionally(_ -> false) : YES;
   }
 }

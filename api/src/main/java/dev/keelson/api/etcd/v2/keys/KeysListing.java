@@ -2,7 +2,7 @@ package dev.keelson.api.etcd.v2.keys;
 
 import dev.keelson.api.etcd.tree.TreeService;
 import dev.keelson.base.GoJson;
-import dev.keelson.serving.http.AnswerStream;
+import dev.keelson.serving.http.ResponseStream;
 import dev.keelson.store.v2.TreeCursor;
 import dev.keelson.store.v2.TreePart;
 import java.util.ArrayDeque;
@@ -15,11 +15,11 @@ import java.util.Optional;
  */
 final class KeysListing {
   /** Large enough to amortize a thread hop, but small relative to a connection's outbox. */
-  private static final int PIECE_BYTES = 64 << 10;
+  private static final int CHUNK_BYTES = 64 << 10;
 
   private final TreeService treeService;
   private final TreeCursor cursor;
-  private final AnswerStream stream;
+  private final ResponseStream stream;
   private final GoJson json = new GoJson();
 
   /** One entry per open directory: whether a child has been written. */
@@ -27,7 +27,7 @@ final class KeysListing {
 
   private boolean closed;
 
-  KeysListing(TreeService treeService, TreeCursor cursor, AnswerStream stream) {
+  KeysListing(TreeService treeService, TreeCursor cursor, ResponseStream stream) {
     this.treeService = treeService;
     this.cursor = cursor;
     this.stream = stream;
@@ -36,23 +36,23 @@ final class KeysListing {
 
   void start() {
     stream.onDisconnect(this::close);
-    pass();
+    sendNext();
   }
 
-  private void pass() {
-    var _ = treeService.read(this::piece).whenComplete((piece, failure) -> {
+  private void sendNext() {
+    var _ = treeService.read(this::nextChunk).whenComplete((chunk, failure) -> {
       if (failure != null) {
         close();
         stream.end();
       } else {
-        piece.ifPresentOrElse(bytes -> stream.write(bytes, this::pass), stream::end);
+        chunk.ifPresentOrElse(bytes -> stream.write(bytes, this::sendNext), stream::end);
       }
     });
   }
 
   /** Returns empty when everything has been sent, or the client has disconnected. */
-  private synchronized Optional<byte[]> piece() {
-    while (!closed && json.size() < PIECE_BYTES) {
+  private synchronized Optional<byte[]> nextChunk() {
+    while (!closed && json.size() < CHUNK_BYTES) {
       cursor.next().ifPresentOrElse(this::write, this::close);
     }
     return json.size() == 0 ? Optional.empty() : Optional.of(json.take());
@@ -60,7 +60,7 @@ final class KeysListing {
 
   private void write(TreePart part) {
     switch (part) {
-      case TreePart.Opens(var node) -> {
+      case TreePart.DirectoryStart(var node) -> {
         beforeChild();
         TreeJson.head(json, node);
         populated.push(false);
@@ -69,7 +69,7 @@ final class KeysListing {
         beforeChild();
         TreeJson.node(json, node);
       }
-      case TreePart.Closes(var node) -> {
+      case TreePart.DirectoryEnd(var node) -> {
         if (populated.pop()) {
           json.closeArray();
         }

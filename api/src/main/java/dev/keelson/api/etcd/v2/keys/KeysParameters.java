@@ -18,12 +18,12 @@ record KeysParameters(
   record Flags(boolean recursive, boolean waits, boolean dir, boolean quorum, boolean streams, boolean silent) {}
 
   /** The first validation error of a request. */
-  static final class Wrong extends Exception {
+  static final class InvalidParameter extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final transient KeysError error;
 
-    Wrong(KeysError.Kind kind, String cause) {
+    InvalidParameter(KeysError.Kind kind, String cause) {
       super(cause);
       this.error = KeysError.of(kind, cause);
     }
@@ -37,12 +37,12 @@ record KeysParameters(
       Form.NONE, 0, 0, new Flags(false, false, false, false, false, false), Optional.empty(), Optional.empty(), false);
 
   /** Validates the parameters in etcd's order, for every method; the first error is reported. */
-  static KeysParameters check(Form form, String method) throws Wrong {
+  static KeysParameters check(Form form, String method) throws InvalidParameter {
     if (form.isEmpty()) {
       return NONE;
     }
     if (form.fault().isPresent()) {
-      throw new Wrong(KeysError.Kind.INVALID_FORM, form.fault().get());
+      throw new InvalidParameter(KeysError.Kind.INVALID_FORM, form.fault().get());
     }
     long prevIndex = index(form, "prevIndex");
     long waitIndex = index(form, "waitIndex");
@@ -51,15 +51,15 @@ record KeysParameters(
     var prevExist = optional(form, "prevExist", false);
     boolean refresh = optional(form, "refresh", false).orElse(false);
     if (refresh && !form.text("value").isEmpty()) {
-      throw new Wrong(KeysError.Kind.VALUE_ON_REFRESH, "A value was provided on a refresh");
+      throw new InvalidParameter(KeysError.Kind.VALUE_ON_REFRESH, "A value was provided on a refresh");
     }
     if (refresh && ttl.isEmpty()) {
-      throw new Wrong(KeysError.Kind.TTL_REQUIRED, "No TTL value set");
+      throw new InvalidParameter(KeysError.Kind.TTL_REQUIRED, "No TTL value set");
     }
     return new KeysParameters(form, prevIndex, waitIndex, flags, ttl, prevExist, refresh);
   }
 
-  private static Flags flags(Form form, String method) throws Wrong {
+  private static Flags flags(Form form, String method) throws InvalidParameter {
     boolean recursive = bool(form, "recursive");
     bool(form, "sorted"); // children are always sorted here
     boolean wait = bool(form, "wait");
@@ -67,45 +67,46 @@ record KeysParameters(
     boolean quorum = bool(form, "quorum");
     boolean stream = bool(form, "stream");
     if (wait && !method.equals("GET")) {
-      throw new Wrong(KeysError.Kind.INVALID_FIELD, "\"wait\" can only be used with GET requests");
+      throw new InvalidParameter(KeysError.Kind.INVALID_FIELD, "\"wait\" can only be used with GET requests");
     }
     if (form.has("prevValue") && form.text("prevValue").isEmpty()) {
-      throw new Wrong(KeysError.Kind.PREV_VALUE_REQUIRED, "\"prevValue\" cannot be empty");
+      throw new InvalidParameter(KeysError.Kind.PREV_VALUE_REQUIRED, "\"prevValue\" cannot be empty");
     }
     return new Flags(recursive, wait, dir, quorum, stream, bool(form, "noValueOnSuccess"));
   }
 
-  private static long index(Form form, String name) throws Wrong {
+  private static long index(Form form, String name) throws InvalidParameter {
     if (!form.has(name)) {
       return 0;
     }
-    return form.unsigned(name).orElseThrow(() -> new Wrong(KeysError.Kind.INDEX_NOT_A_NUMBER, invalid(quoted(name))));
+    return form.unsigned(name)
+        .orElseThrow(() -> new InvalidParameter(KeysError.Kind.INDEX_NOT_A_NUMBER, invalid(quoted(name))));
   }
 
   /** An empty value counts as absent. */
-  private static Optional<Long> ttl(Form form) throws Wrong {
+  private static Optional<Long> ttl(Form form) throws InvalidParameter {
     if (form.text("ttl").isEmpty()) {
       return Optional.empty();
     }
     var ttl = form.unsigned("ttl");
     if (ttl.isEmpty()) {
-      throw new Wrong(KeysError.Kind.TTL_NOT_A_NUMBER, invalid(quoted("ttl")));
+      throw new InvalidParameter(KeysError.Kind.TTL_NOT_A_NUMBER, invalid(quoted("ttl")));
     }
     return ttl;
   }
 
-  private static boolean bool(Form form, String name) throws Wrong {
+  private static boolean bool(Form form, String name) throws InvalidParameter {
     return optional(form, name, true).orElse(false);
   }
 
   /** Parses an optional boolean. etcd quotes only some parameter names in its errors. */
-  private static Optional<Boolean> optional(Form form, String name, boolean quoted) throws Wrong {
+  private static Optional<Boolean> optional(Form form, String name, boolean quoted) throws InvalidParameter {
     if (!form.has(name)) {
       return Optional.empty();
     }
     var value = form.bool(name);
     if (value.isEmpty()) {
-      throw new Wrong(KeysError.Kind.INVALID_FIELD, invalid(quoted ? quoted(name) : name));
+      throw new InvalidParameter(KeysError.Kind.INVALID_FIELD, invalid(quoted ? quoted(name) : name));
     }
     return value;
   }

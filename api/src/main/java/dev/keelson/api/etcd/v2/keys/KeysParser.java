@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.v2.keys;
 
-import dev.keelson.api.etcd.v2.keys.KeysParameters.Wrong;
+import dev.keelson.api.etcd.v2.keys.KeysParameters.InvalidParameter;
 import dev.keelson.api.etcd.v2.text.Form;
 import dev.keelson.serving.http.HttpCall;
 import dev.keelson.store.model.Bytes;
@@ -36,8 +36,8 @@ final class KeysParser {
         case "DELETE" -> new KeysRequest.Write(delete(path, parameters), recursive, false);
         default -> throw new IllegalArgumentException("unsupported method for /v2/keys: " + method);
       };
-    } catch (Wrong wrong) {
-      return new KeysRequest.Refused(wrong.error());
+    } catch (InvalidParameter invalid) {
+      return new KeysRequest.Refused(invalid.error());
     }
   }
 
@@ -50,13 +50,13 @@ final class KeysParser {
   }
 
   /** A quorum read has precedence over a watch; HEAD supports neither. */
-  private static KeysRequest read(TreePath path, KeysParameters parameters, boolean whole) {
+  private static KeysRequest read(TreePath path, KeysParameters parameters, boolean isGet) {
     var flags = parameters.flags();
-    if (whole && flags.waits() && !flags.quorum()) {
+    if (isGet && flags.waits() && !flags.quorum()) {
       return new KeysRequest.Watch(
           new TreeWatchRequest(path, flags.recursive(), flags.streams(), parameters.waitIndex()));
     }
-    return new KeysRequest.Read(path, flags.recursive(), whole && flags.quorum());
+    return new KeysRequest.Read(path, flags.recursive(), isGet && flags.quorum());
   }
 
   private TreeCommand put(TreePath path, KeysParameters parameters) {

@@ -1,8 +1,8 @@
 package dev.keelson.api.etcd.v2.keys;
 
-import dev.keelson.api.etcd.v2.text.Answers;
-import dev.keelson.serving.http.AnswerStream;
+import dev.keelson.api.etcd.v2.text.JsonResponses;
 import dev.keelson.serving.http.HttpCall;
+import dev.keelson.serving.http.ResponseStream;
 import dev.keelson.store.v2.TreeRefusal;
 import dev.keelson.store.v2.watch.TreeSink;
 import dev.keelson.store.v2.watch.TreeWatcher;
@@ -16,29 +16,29 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeysWatch implements TreeSink {
   private final HttpCall call;
-  private final KeysAnswers answers;
+  private final KeysResponses responses;
   private final boolean streams;
   private final BooleanSupplier outdated;
-  private @Nullable AnswerStream stream;
+  private @Nullable ResponseStream stream;
 
   /** @param outdated whether the watch was admitted with permissions that had already changed */
-  KeysWatch(HttpCall call, KeysAnswers answers, boolean streams, BooleanSupplier outdated) {
+  KeysWatch(HttpCall call, KeysResponses responses, boolean streams, BooleanSupplier outdated) {
     this.call = call;
-    this.answers = answers;
+    this.responses = responses;
     this.streams = streams;
     this.outdated = outdated;
   }
 
   @Override
   public void registered(TreeWatcher watcher, long index) {
-    var begun = call.begin(200, Answers.JSON, answers.headers(index));
+    var begun = call.begin(200, JsonResponses.JSON, responses.headers(index));
     begun.onDisconnect(watcher::remove);
     stream = begun;
   }
 
   @Override
   public void refused(TreeRefusal refusal) {
-    answers.refuse(call, KeysError.of(refusal));
+    responses.refuse(call, KeysError.of(refusal));
   }
 
   @Override
@@ -46,17 +46,17 @@ final class KeysWatch implements TreeSink {
     if (stream == null) {
       throw new IllegalStateException("received an event before the watch was established");
     }
-    pass(watcher, stream);
+    sendNext(watcher, stream);
   }
 
-  private void pass(TreeWatcher watcher, AnswerStream to) {
+  private void sendNext(TreeWatcher watcher, ResponseStream to) {
     switch (watcher.next()) {
       case TreeWatcher.Next.Event _ when outdated.getAsBoolean() -> {
         watcher.remove();
         to.end();
       }
       case TreeWatcher.Next.Event(var event) ->
-          to.write(TreeJson.event(event), streams ? () -> pass(watcher, to) : to::end);
+          to.write(TreeJson.event(event), streams ? () -> sendNext(watcher, to) : to::end);
       case TreeWatcher.Next.Nothing() -> {}
       case TreeWatcher.Next.End() -> to.end();
     }

@@ -11,15 +11,15 @@ final class TreeJson {
   private TreeJson() {}
 
   static byte[] event(TreeEvent event) {
-    var json = new GoJson().openObject().name("action").text(event.action().word());
+    var json = new GoJson().openObject().name("action").text(event.action().jsonName());
     node(json.name("node"), event.node());
     event.prevNode().ifPresent(previous -> node(json.name("prevNode"), previous));
     return json.closeObject().line();
   }
 
   /** Writes only the action, for {@code noValueOnSuccess}. */
-  static byte[] actionAlone(TreeEvent event) {
-    return new GoJson().openObject().name("action").text(event.action().word()).closeObject().line();
+  static byte[] actionOnly(TreeEvent event) {
+    return new GoJson().openObject().name("action").text(event.action().jsonName()).closeObject().line();
   }
 
   /** Writes a node with its children. */

@@ -2,9 +2,9 @@ package dev.keelson.api.etcd.v2.members;
 
 import dev.keelson.api.etcd.cluster.ClusterVersion;
 import dev.keelson.api.etcd.member.RunningCluster;
-import dev.keelson.api.etcd.v2.text.Answers;
+import dev.keelson.api.etcd.v2.text.JsonResponses;
 import dev.keelson.base.GoJson;
-import dev.keelson.raft.PeerPages;
+import dev.keelson.raft.PeerHttpHandler;
 import dev.keelson.store.Store;
 import dev.keelson.store.View;
 import dev.keelson.store.model.Bytes;
@@ -20,8 +20,8 @@ import java.util.concurrent.Executor;
  * The HTTP endpoints of the peer port for new members: {@code /members}, with ids as numbers and without empty fields,
  * and {@code /version}. Patroni and etcd's proxies read them too.
  */
-public final class MembersForPeers implements PeerPages {
-  private static final Page NOT_ALLOWED = new Page("405 Method Not Allowed",
+public final class MembersForPeers implements PeerHttpHandler {
+  private static final Response NOT_ALLOWED = new Response("405 Method Not Allowed",
       Map.of("Allow", "GET", "Content-Type", "text/plain; charset=utf-8", "X-Content-Type-Options", "nosniff"),
       Bytes.utf8("Method Not Allowed\n"));
 
@@ -39,26 +39,27 @@ public final class MembersForPeers implements PeerPages {
   }
 
   @Override
-  public CompletableFuture<Page> page(String method, String path) {
+  public CompletableFuture<Response> handle(String method, String path) {
     if (!path.equals("/members") && !path.equals("/version")) {
-      return CompletableFuture.completedFuture(Page.NOT_FOUND);
+      return CompletableFuture.completedFuture(Response.NOT_FOUND);
     }
     if (!method.equals("GET")) {
       return CompletableFuture.completedFuture(NOT_ALLOWED);
     }
     return path.equals("/members")
         ? CompletableFuture.supplyAsync(this::members, readers)
-        : version.page().thenApply(page -> json(Bytes.utf8(page), Map.of()));
+        : version.versionJson().thenApply(page -> json(Bytes.utf8(page), Map.of()));
   }
 
-  private Page members() {
+  private Response members() {
     var json = new GoJson().openArray();
     try (View view = store.view()) {
       view.members().forEach(member -> write(json, member));
     }
     int format = store.format();
-    return json(Bytes.wrap(json.closeArray().line()), format == DataFormat.FIRST ? Map.of(Answers.CLUSTER_ID, clusterId)
-        : Map.of(Answers.CLUSTER_ID, clusterId, RunningCluster.FORMAT_HEADER, Integer.toString(format)));
+    return json(Bytes.wrap(json.closeArray().line()), format == DataFormat.FIRST
+        ? Map.of(JsonResponses.CLUSTER_ID, clusterId)
+        : Map.of(JsonResponses.CLUSTER_ID, clusterId, RunningCluster.FORMAT_HEADER, Integer.toString(format)));
   }
 
   private static void write(GoJson json, Member member) {
@@ -82,9 +83,9 @@ public final class MembersForPeers implements PeerPages {
     json.closeArray();
   }
 
-  private static Page json(Bytes body, Map<String, String> more) {
+  private static Response json(Bytes body, Map<String, String> more) {
     var headers = new TreeMap<>(more);
-    headers.put("Content-Type", Answers.JSON);
-    return new Page("200 OK", headers, body);
+    headers.put("Content-Type", JsonResponses.JSON);
+    return new Response("200 OK", headers, body);
   }
 }

@@ -1,7 +1,7 @@
 /**
  * {@code /v2/stats}: requests of this member, the progress of its followers, the use of its tree.
  *
- * <p>Start at {@link dev.keelson.api.etcd.v2.stats.StatsPages}. All counters are elsewhere;
+ * <p>Start at {@link dev.keelson.api.etcd.v2.stats.StatsEndpoints}. All counters are elsewhere;
  * {@link dev.keelson.api.etcd.v2.stats.LeaderTracker} records when the leader was first seen. Requests run on their
  * connection's event loop.
  *

@@ -21,15 +21,15 @@ record MediaType(String name, Optional<String> fault) {
     int semicolon = text.indexOf(';');
     var base = semicolon < 0 ? text : text.substring(0, semicolon);
     var name = base.strip().toLowerCase(Locale.ROOT);
-    var fault = nameFault(name);
+    var fault = nameError(name);
     if (fault.isPresent()) {
       return new MediaType("", fault);
     }
-    boolean sound = semicolon < 0 || PARAMETERS.matcher(text.substring(semicolon)).matches();
-    return new MediaType(name, sound ? Optional.empty() : Optional.of("mime: invalid media parameter"));
+    boolean valid = semicolon < 0 || PARAMETERS.matcher(text.substring(semicolon)).matches();
+    return new MediaType(name, valid ? Optional.empty() : Optional.of("mime: invalid media parameter"));
   }
 
-  private static Optional<String> nameFault(String name) {
+  private static Optional<String> nameError(String name) {
     int slash = name.indexOf('/');
     var first = slash < 0 ? name : name.substring(0, slash);
     var second = slash < 0 ? "" : name.substring(slash + 1);

@@ -2,7 +2,8 @@
  * JSON, times, forms and plain errors of the v2 API as Go's library writes and reads them, byte for byte, because
  * clients and tutorials compare them.
  *
- * <p>Start at {@link dev.keelson.api.etcd.v2.text.Answers} and {@link dev.keelson.api.etcd.v2.text.Form}. No state.
+ * <p>Start at {@link dev.keelson.api.etcd.v2.text.JsonResponses} and {@link dev.keelson.api.etcd.v2.text.Form}. No
+ * state.
  *
  * <p>Must not know: the store, what a request means.
  */

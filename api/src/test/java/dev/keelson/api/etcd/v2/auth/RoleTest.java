@@ -31,8 +31,8 @@ class RoleTest {
       ``       | /a      | false | false
       """)
   void a_pattern_stands_for_one_key_or_for_all_that_begins_so(String pattern, String key, boolean one, boolean all) {
-    var reader = new Role("r", Names.of(List.of("/other", pattern)), Names.NONE);
-    var writer = new Role("w", Names.NONE, Names.of(List.of("/other", pattern)));
+    var reader = new Role("r", NameList.of(List.of("/other", pattern)), NameList.NONE);
+    var writer = new Role("w", NameList.NONE, NameList.of(List.of("/other", pattern)));
     assertEquals(one, reader.permits(key, false, false));
     assertEquals(all, reader.permits(key, false, true));
     assertEquals(one, writer.permits(key, true, false));

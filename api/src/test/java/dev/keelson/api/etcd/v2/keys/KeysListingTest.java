@@ -9,7 +9,7 @@ import dev.keelson.api.etcd.call.DirectLoop;
 import dev.keelson.api.etcd.call.Reads;
 import dev.keelson.api.etcd.call.SingleReplica;
 import dev.keelson.api.etcd.tree.TreeService;
-import dev.keelson.serving.http.AnswerStream;
+import dev.keelson.serving.http.ResponseStream;
 import dev.keelson.store.CommitListeners;
 import dev.keelson.store.Store;
 import dev.keelson.store.StoreSettings;
@@ -97,7 +97,7 @@ class KeysListingTest {
 
   private String held(String path, boolean recursive) {
     return store.tree().get(TreePath.key(path), recursive, NOW, Long.MAX_VALUE)
-        instanceof TreeReply.Happened(long _, var event) ? new String(TreeJson.event(event), UTF_8) : "not held";
+        instanceof TreeReply.Succeeded(long _, var event) ? new String(TreeJson.event(event), UTF_8) : "not held";
   }
 
   private TreeCursor cursor(String path, boolean recursive) {
@@ -108,7 +108,7 @@ class KeysListingTest {
   }
 
   /** Takes so many pieces at once, and then no more. */
-  private final class Client implements AnswerStream {
+  private final class Client implements ResponseStream {
     private final List<byte[]> pieces = new ArrayList<>();
     private int takes = Integer.MAX_VALUE;
     private Optional<Runnable> gone = Optional.empty();
@@ -134,7 +134,7 @@ class KeysListingTest {
     }
 
     @Override
-    public void breakOff() {
+    public void abort() {
       throw new AssertionError("nothing is wrong");
     }
 

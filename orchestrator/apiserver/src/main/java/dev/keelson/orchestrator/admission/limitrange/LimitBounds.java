@@ -14,34 +14,34 @@ import java.util.List;
 final class LimitBounds {
   private LimitBounds() {}
 
-  static List<String> ofPod(LimitRange range, Pod pod) {
+  static List<String> podViolations(LimitRange range, Pod pod) {
     var spec = pod.spec();
-    var complaints = new ArrayList<String>();
+    var violations = new ArrayList<String>();
     for (var item : range.spec().limits()) {
       switch (item.type()) {
         case "Container" -> {
-          spec.containers().forEach(each -> complaints.addAll(container(item, each)));
-          spec.initContainers().forEach(each -> complaints.addAll(container(item, each)));
+          spec.containers().forEach(each -> violations.addAll(container(item, each)));
+          spec.initContainers().forEach(each -> violations.addAll(container(item, each)));
         }
-        case "Pod" -> complaints.addAll(
+        case "Pod" -> violations.addAll(
             all(item, new Bound("Pod", PodAmounts.bareRequests(spec), PodAmounts.bareLimits(spec))));
         default -> { }
       }
     }
-    return complaints;
+    return violations;
   }
 
-  static List<String> ofClaim(LimitRange range, PersistentVolumeClaim claim) {
+  static List<String> claimViolations(LimitRange range, PersistentVolumeClaim claim) {
     var type = "PersistentVolumeClaim";
-    var complaints = new ArrayList<String>();
+    var violations = new ArrayList<String>();
     var bound = new Bound(type, Amounts.of(claim.spec().resources().requests()), Amounts.NONE);
     for (var item : range.spec().limits()) {
       if (item.type().equals(type)) {
-        Amounts.of(item.min()).byName().forEach((name, min) -> bound.min(name, min).ifPresent(complaints::add));
-        Amounts.of(item.max()).byName().forEach((name, max) -> bound.maxRequest(name, max).ifPresent(complaints::add));
+        Amounts.of(item.min()).byName().forEach((name, min) -> bound.min(name, min).ifPresent(violations::add));
+        Amounts.of(item.max()).byName().forEach((name, max) -> bound.maxRequest(name, max).ifPresent(violations::add));
       }
     }
-    return complaints;
+    return violations;
   }
 
   private static List<String> container(LimitRangeItem item, Container container) {
@@ -49,11 +49,11 @@ final class LimitBounds {
   }
 
   private static List<String> all(LimitRangeItem item, Bound bound) {
-    var complaints = new ArrayList<String>();
-    Amounts.of(item.min()).byName().forEach((name, min) -> bound.min(name, min).ifPresent(complaints::add));
-    Amounts.of(item.max()).byName().forEach((name, max) -> bound.max(name, max).ifPresent(complaints::add));
+    var violations = new ArrayList<String>();
+    Amounts.of(item.min()).byName().forEach((name, min) -> bound.min(name, min).ifPresent(violations::add));
+    Amounts.of(item.max()).byName().forEach((name, max) -> bound.max(name, max).ifPresent(violations::add));
     Amounts.of(item.maxLimitRequestRatio()).byName().forEach((name, ratio) ->
-        bound.ratio(name, ratio).ifPresent(complaints::add));
-    return complaints;
+        bound.ratio(name, ratio).ifPresent(violations::add));
+    return violations;
   }
 }

@@ -38,24 +38,26 @@ final class LimitDefaults {
   }
 
   private static void fill(
-      Container container, String word, Map<String, String> requests, Map<String, String> limits, List<String> notes) {
-    note(fill(requests, () -> container.editResources().editRequests()), "request for " + word, container, notes);
-    note(fill(limits, () -> container.editResources().editLimits()), "limit for " + word, container, notes);
+      Container container, String containerKind, Map<String, String> requests, Map<String, String> limits,
+      List<String> notes) {
+    note(fill(requests, () -> container.editResources().editRequests()), "request for " + containerKind, container,
+        notes);
+    note(fill(limits, () -> container.editResources().editLimits()), "limit for " + containerKind, container, notes);
   }
 
-  private static void note(Set<String> given, String what, Container container, List<String> notes) {
-    if (!given.isEmpty()) {
-      notes.add(String.join(", ", given) + " " + what + " " + container.name());
+  private static void note(Set<String> defaulted, String what, Container container, List<String> notes) {
+    if (!defaulted.isEmpty()) {
+      notes.add(String.join(", ", defaulted) + " " + what + " " + container.name());
     }
   }
 
   private static Set<String> fill(Map<String, String> defaults, Supplier<MapView<Quantity>> amounts) {
-    var given = new TreeSet<String>();
+    var defaulted = new TreeSet<String>();
     for (var each : defaults.entrySet()) {
       if (amounts.get().texts().putIfAbsent(each.getKey(), each.getValue()) == null) {
-        given.add(each.getKey());
+        defaulted.add(each.getKey());
       }
     }
-    return given;
+    return defaulted;
   }
 }

@@ -39,8 +39,8 @@ public final class LimitRanger implements Mutator, Checker {
     }
     review.object().filter(object -> !isBeingDeleted(review, ApiObject.of(object))).ifPresent(object -> {
       for (var range : ranges(review)) {
-        refuse(review, claim ? LimitBounds.ofClaim(range, PersistentVolumeClaim.of(object))
-            : LimitBounds.ofPod(range, Pod.of(object)));
+        refuseIfAny(review, claim ? LimitBounds.claimViolations(range, PersistentVolumeClaim.of(object))
+            : LimitBounds.podViolations(range, Pod.of(object)));
       }
     });
   }
@@ -59,9 +59,9 @@ public final class LimitRanger implements Mutator, Checker {
     return lookup.list(LimitRange.TYPE, review.subject().namespace());
   }
 
-  private static void refuse(Review review, List<String> complaints) {
-    if (!complaints.isEmpty()) {
-      var distinct = complaints.stream().distinct().toList();
+  private static void refuseIfAny(Review review, List<String> violations) {
+    if (!violations.isEmpty()) {
+      var distinct = violations.stream().distinct().toList();
       throw review.forbidden(distinct.size() == 1
           ? distinct.getFirst()
           : distinct.stream().collect(Collectors.joining(", ", "[", "]")));

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.authz.Authorizer;
-import dev.keelson.orchestrator.cel.Authority;
+import dev.keelson.orchestrator.cel.CelAuthorizer;
 import dev.keelson.orchestrator.cel.Expression;
 import dev.keelson.orchestrator.cel.Values;
 import dev.keelson.orchestrator.resource.GroupVersion;
@@ -24,7 +24,7 @@ public final class EvaluationContext {
 
   /** Compiles a stored expression. An invalid one fails when it is evaluated, so the failure policy applies. */
   public static Expression compile(String expression) {
-    return Vocabulary.free().compileStored(expression);
+    return AdmissionEnvironments.lenient().compileStored(expression);
   }
 
   /**
@@ -37,10 +37,11 @@ public final class EvaluationContext {
     variables.put("object", value(review.object()));
     variables.put("oldObject", value(review.old()));
     variables.put("request", Values.of(request(review).json()));
-    var authority = new RequestAuthority(review.user(), authorizer);
+    var celAuthorizer = new RequestCelAuthorizer(review.user(), authorizer);
     var subject = review.subject();
-    variables.put("authorizer", authority);
-    variables.put("authorizer.requestResource", new Authority.Aim(authority, subject.resource().group(),
+    variables.put("authorizer", celAuthorizer);
+    variables.put("authorizer.requestResource",
+        new CelAuthorizer.ResourceCheck(celAuthorizer, subject.resource().group(),
         subject.resource().plural(), subject.subresource(), subject.namespace(), subject.name(), ""));
     variables.put("params", value(Optional.empty()));
     variables.put("namespaceObject", value(Optional.empty()));
@@ -81,7 +82,7 @@ public final class EvaluationContext {
 
   /** The body of some subresources has another kind than the resource, for example Scale. */
   private static GroupVersionKind kind(Resource resource, Review review) {
-    var object = review.object().or(review::old).filter(there -> ConvertedReview.isOfItsOwnKind(there, resource))
+    var object = review.object().or(review::old).filter(body -> ConvertedReview.hasOtherKind(body, resource))
         .map(ApiObject::of);
     var version = object.map(own -> GroupVersion.of(own.apiVersion())).orElse(resource.version());
     return GroupVersionKind.empty().setGroup(version.group()).setVersion(version.version())

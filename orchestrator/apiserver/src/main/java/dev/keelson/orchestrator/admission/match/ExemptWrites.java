@@ -10,7 +10,7 @@ import java.util.Set;
 public final class ExemptWrites {
   private static final String CONFIGURATIONS = "admissionregistration.k8s.io";
   private static final String LEASES = "leases.coordination.k8s.io";
-  private static final Set<String> OF_THE_CLUSTER = Set.of("kube-node-lease", "kube-system");
+  private static final Set<String> SYSTEM_NAMESPACES = Set.of("kube-node-lease", "kube-system");
 
   private ExemptWrites() {}
 
@@ -18,7 +18,7 @@ public final class ExemptWrites {
   public static boolean fromWebhooks(Review review) {
     var resource = review.subject().resource();
     return resource.group().equals(CONFIGURATIONS)
-        || (resource.qualified().equals(LEASES) && OF_THE_CLUSTER.contains(review.subject().namespace()));
+        || (resource.qualified().equals(LEASES) && SYSTEM_NAMESPACES.contains(review.subject().namespace()));
   }
 
   /** Like {@link #fromWebhooks}, except that policies do apply to webhook configurations. */

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.admission.match;
 
 import dev.keelson.orchestrator.cel.BadExpression;
-import dev.keelson.orchestrator.cel.Language;
+import dev.keelson.orchestrator.cel.CelEnvironment;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.types.ApiObject;
@@ -24,11 +24,11 @@ public final class ExpressionCheck {
    *
    * @param old absent when the configuration is new; if it has the same conditions, they are not validated again
    */
-  public static List<FieldError> ofWebhooks(ApiObject configuration, ApiObject old, Release release) {
+  public static List<FieldError> webhookErrors(ApiObject configuration, ApiObject old, Release release) {
     var errors = new ArrayList<FieldError>();
     var conditions = conditions(configuration);
     if (!conditions.equals(conditions(old))) {
-      var language = language(old, release);
+      var language = environment(old, release);
       for (int i = 0; i < conditions.size(); i++) {
         var expressions = conditions.get(i).stream().map(MatchCondition::expression).toList();
         errors.addAll(errors("webhooks[" + i + "]." + CONDITIONS, expressions, "expression", "bool", language));
@@ -38,10 +38,10 @@ public final class ExpressionCheck {
   }
 
   /** Returns the CEL environment for new expressions. Stored ones may keep using libraries of later releases. */
-  public static Language language(ApiObject old, Release release) {
+  public static CelEnvironment environment(ApiObject old, Release release) {
     var stored = new ArrayList<>(old.json().findValuesAsText("expression"));
     stored.addAll(old.json().findValuesAsText("messageExpression"));
-    return Vocabulary.strict().in(release).keeping(stored);
+    return AdmissionEnvironments.strict().forRelease(release).withStored(stored);
   }
 
   /** Also works for validating webhooks, which have the same field. */
@@ -56,7 +56,8 @@ public final class ExpressionCheck {
    * @param path the list's field path
    * @param type the required result type
    */
-  public static List<FieldError> errors(String path, List<String> list, String field, String type, Language language) {
+  public static List<FieldError> errors(String path, List<String> list, String field, String type,
+      CelEnvironment language) {
     var errors = new ArrayList<FieldError>();
     for (int i = 0; i < list.size(); i++) {
       error(path + "[" + i + "]." + field, list.get(i), type, language).ifPresent(errors::add);
@@ -65,22 +66,22 @@ public final class ExpressionCheck {
   }
 
   /** Validates one expression. Only a messageExpression may be blank. */
-  public static Optional<FieldError> error(String path, String expression, String type, Language language) {
+  public static Optional<FieldError> error(String path, String expression, String type, CelEnvironment language) {
     if (expression.isBlank()) {
       return path.endsWith(".expression") ? Optional.of(FieldError.required(
           path, path.contains(CONDITIONS) ? "" : "expression is not specified")) : Optional.empty();
     }
     try {
-      var outline = language.examine(expression);
-      var result = type.contains("(") ? outline.fullType() : outline.type();
+      var checked = language.typeCheck(expression);
+      var result = type.contains("(") ? checked.fullType() : checked.type();
       return result.equals(type) ? Optional.empty()
           : Optional.of(FieldError.invalid(path, expression, "must evaluate to " + type + " but got " + result));
-    } catch (BadExpression wrong) {
-      return Optional.of(invalid(path, expression, wrong));
+    } catch (BadExpression e) {
+      return Optional.of(invalid(path, expression, e));
     }
   }
 
-  public static FieldError invalid(String path, String expression, BadExpression wrong) {
-    return FieldError.invalid(path, expression, "compilation failed: " + wrong.text());
+  public static FieldError invalid(String path, String expression, BadExpression e) {
+    return FieldError.invalid(path, expression, "compilation failed: " + e.text());
   }
 }

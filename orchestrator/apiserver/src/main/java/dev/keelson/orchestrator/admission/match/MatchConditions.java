@@ -25,12 +25,12 @@ public final class MatchConditions {
    *
    * @throws BadExpression if a condition fails and none is false
    */
-  public boolean hold(Map<String, Object> variables) {
+  public boolean allTrue(Map<String, Object> variables) {
     var budget = new Budget(Budget.CONDITIONS);
     BadExpression failure = null;
     for (var condition : conditions) {
       try {
-        if (!condition.holds(variables, budget)) {
+        if (!condition.isTrue(variables, budget)) {
           return false;
         }
       } catch (Budget.Spent spent) {

@@ -43,23 +43,24 @@ public record MatchScope(
   }
 
   /** Returns the resource version in which the write matches; empty if it does not match. */
-  public Optional<Resource> of(Review review, Lookup lookup) {
-    var found = form(review, lookup);
+  public Optional<Resource> matchVersion(Review review, Lookup lookup) {
+    var found = matchedVersion(review, lookup);
     return found.isPresent() && isSelected(review) && isNamespaceSelected(review, lookup) ? found : Optional.empty();
   }
 
-  private Optional<Resource> form(Review review, Lookup lookup) {
+  private Optional<Resource> matchedVersion(Review review, Lookup lookup) {
     var requested = review.subject().requested();
-    var forms = exact ? List.of(requested)
-        : Stream.concat(Stream.of(requested), lookup.forms().of(requested).stream()).distinct().toList();
-    if (forms.stream().anyMatch(as -> Rules.any(exceptions, review, as))) {
+    var versions = exact ? List.of(requested)
+        : Stream.concat(Stream.of(requested), lookup.converter().versionsOf(requested).stream()).distinct().toList();
+    if (versions.stream().anyMatch(version -> Rules.anyMatches(exceptions, review, version))) {
       return Optional.empty();
     }
-    return forms.stream().filter(as -> rules.isEmpty() || Rules.any(rules.get(), review, as)).findFirst();
+    return versions.stream().filter(version -> rules.isEmpty() || Rules.anyMatches(rules.get(), review, version))
+        .findFirst();
   }
 
   private boolean isSelected(Review review) {
-    return object.isEverything() || has(review.object(), object) || has(review.old(), object);
+    return object.isEverything() || matchesLabels(review.object(), object) || matchesLabels(review.old(), object);
   }
 
   /** A cluster-scoped object always matches, except for a Namespace, which is matched by its own labels. */
@@ -70,13 +71,13 @@ public record MatchScope(
     if (review.subject().resource().qualified().equals("namespaces")) {
       // A write to a subresource can change the labels too, and must not exempt itself by that.
       boolean stored = review.object().isEmpty() || !review.subject().subresource().isEmpty();
-      return has(stored ? review.old() : review.object(), namespace);
+      return matchesLabels(stored ? review.old() : review.object(), namespace);
     }
     var name = review.subject().namespace();
-    return name.isEmpty() || has(lookup.sureView("", "namespaces", "", name), namespace);
+    return name.isEmpty() || matchesLabels(lookup.viewOrRead("", "namespaces", "", name), namespace);
   }
 
-  private static boolean has(Optional<? extends JsonNode> object, LabelSelector selector) {
-    return object.filter(there -> selector.matches(ApiObject.of(there).metadata().labels())).isPresent();
+  private static boolean matchesLabels(Optional<? extends JsonNode> object, LabelSelector selector) {
+    return object.filter(each -> selector.matches(ApiObject.of(each).metadata().labels())).isPresent();
   }
 }

@@ -12,15 +12,15 @@ final class Rules {
   private Rules() {}
 
   /** Whether any rule matches the write, treated as a write to the given version of its resource. */
-  static boolean any(List<NamedRuleWithOperations> rules, Review review, Resource as) {
-    return rules.stream().anyMatch(rule -> matches(rule, review, as));
+  static boolean anyMatches(List<NamedRuleWithOperations> rules, Review review, Resource target) {
+    return rules.stream().anyMatch(rule -> matches(rule, review, target));
   }
 
-  private static boolean matches(NamedRuleWithOperations rule, Review review, Resource as) {
+  private static boolean matches(NamedRuleWithOperations rule, Review review, Resource target) {
     return has(rule.operations().texts(), review.operation().name())
-        && has(rule.apiGroups(), as.group())
-        && has(rule.apiVersions(), as.version().version())
-        && rule.resources().stream().anyMatch(each -> isResource(each, as.plural(), review.subject().subresource()))
+        && has(rule.apiGroups(), target.group())
+        && has(rule.apiVersions(), target.version().version())
+        && rule.resources().stream().anyMatch(each -> isResource(each, target.plural(), review.subject().subresource()))
         && (!rule.hasScope() || isScope(rule.scopeText(), review))
         && (rule.resourceNames().isEmpty() || has(rule.resourceNames(), review.subject().name()));
   }

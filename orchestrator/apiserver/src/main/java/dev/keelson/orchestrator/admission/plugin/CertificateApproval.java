@@ -2,15 +2,15 @@ package dev.keelson.orchestrator.admission.plugin;
 
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Operation;
-import dev.keelson.orchestrator.admission.Permission;
+import dev.keelson.orchestrator.admission.PermissionCheck;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
 
 /** Requires that the approver of a CertificateSigningRequest has the permission "approve" for its signer. */
 final class CertificateApproval implements Checker {
-  private final Permission permission;
+  private final PermissionCheck permission;
 
-  CertificateApproval(Permission permission) {
+  CertificateApproval(PermissionCheck permission) {
     this.permission = permission;
   }
 

@@ -2,15 +2,15 @@ package dev.keelson.orchestrator.admission.plugin;
 
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Operation;
-import dev.keelson.orchestrator.admission.Permission;
+import dev.keelson.orchestrator.admission.PermissionCheck;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
 
 /** Requires the permission "sign" for the signer to add a certificate to a CertificateSigningRequest. */
 final class CertificateSigning implements Checker {
-  private final Permission permission;
+  private final PermissionCheck permission;
 
-  CertificateSigning(Permission permission) {
+  CertificateSigning(PermissionCheck permission) {
     this.permission = permission;
   }
 

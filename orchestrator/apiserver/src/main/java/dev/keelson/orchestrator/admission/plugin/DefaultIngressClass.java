@@ -10,8 +10,8 @@ import java.util.List;
 
 /** Sets the default class for an ingress without one. */
 final class DefaultIngressClass implements Mutator {
-  private static final List<String> MARKS = List.of("ingressclass.kubernetes.io/is-default-class");
-  private static final String OLD_FIELD = "kubernetes.io/ingress.class";
+  private static final List<String> DEFAULT_ANNOTATIONS = List.of("ingressclass.kubernetes.io/is-default-class");
+  private static final String CLASS_ANNOTATION = "kubernetes.io/ingress.class";
 
   private final Lookup lookup;
 
@@ -28,9 +28,9 @@ final class DefaultIngressClass implements Mutator {
 
   private void choose(Ingress ingress) {
     var spec = ingress.editSpec();
-    if (spec.hasIngressClassName() || ingress.metadata().annotations().containsKey(OLD_FIELD)) {
+    if (spec.hasIngressClassName() || ingress.metadata().annotations().containsKey(CLASS_ANNOTATION)) {
       return;
     }
-    DefaultClass.among(lookup.list(IngressClass.TYPE, ""), MARKS).ifPresent(spec::setIngressClassName);
+    DefaultClass.among(lookup.list(IngressClass.TYPE, ""), DEFAULT_ANNOTATIONS).ifPresent(spec::setIngressClassName);
   }
 }

@@ -37,8 +37,8 @@ final class DefaultTolerationSeconds implements Mutator {
   /** An empty key or effect in a toleration matches any key or effect. */
   private static boolean isTolerated(PodSpec spec, String key) {
     for (var toleration : spec.tolerations()) {
-      var ofKey = toleration.key();
-      if ((ofKey.equals(key) || ofKey.isEmpty()) && toleration.effect().orElse(EFFECT) == EFFECT) {
+      var toleratedKey = toleration.key();
+      if ((toleratedKey.equals(key) || toleratedKey.isEmpty()) && toleration.effect().orElse(EFFECT) == EFFECT) {
         return true;
       }
     }

@@ -20,12 +20,12 @@ public final class DeviceTaintTimes implements Mutator {
   public void mutate(Review review) {
     if (review.subject().is(ResourceSlice.TYPE) && review.object().isPresent()) {
       var old = review.old(ResourceSlice.TYPE).orElse(ResourceSlice.ABSENT).spec().devices();
-      review.object(ResourceSlice.TYPE).get().spec().devices().forEach(device -> complete(device, old));
+      review.object(ResourceSlice.TYPE).get().spec().devices().forEach(device -> setTaintTimes(device, old));
     }
   }
 
   /** A taint that the device had before keeps its time, or each update would postpone evictions. */
-  private void complete(Device device, List<Device> oldDevices) {
+  private void setTaintTimes(Device device, List<Device> oldDevices) {
     for (var taint : device.taints()) {
       if (!taint.hasTimeAdded()) {
         taint.setTimeAdded(oldDevices.stream().filter(old -> old.name().equals(device.name()))

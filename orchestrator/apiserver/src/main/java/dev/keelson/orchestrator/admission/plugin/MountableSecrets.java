@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 final class MountableSecrets {
   private static final String ENFORCED = "kubernetes.io/enforce-mountable-secrets";
   /** The spellings of true in Go's strconv.ParseBool. */
-  private static final Set<String> YES = Set.of("1", "t", "T", "true", "TRUE", "True");
+  private static final Set<String> TRUE_SPELLINGS = Set.of("1", "t", "T", "true", "TRUE", "True");
 
   private final Review review;
   private final ServiceAccount account;
@@ -29,7 +29,7 @@ final class MountableSecrets {
   }
 
   private static boolean isEnforced(ServiceAccount account) {
-    return YES.contains(account.annotation(ENFORCED));
+    return TRUE_SPELLINGS.contains(account.annotation(ENFORCED));
   }
 
   static void check(Review review, ServiceAccount account, PodSpec spec) {
@@ -38,7 +38,7 @@ final class MountableSecrets {
       mountable.volumes(spec.volumes());
       mountable.containers("init container", spec.initContainers());
       mountable.containers("container", spec.containers());
-      mountable.pulling(spec.imagePullSecrets());
+      mountable.checkPullSecrets(spec.imagePullSecrets());
     }
   }
 
@@ -57,18 +57,18 @@ final class MountableSecrets {
     }
   }
 
-  private void containers(String word, List<Container> containers) {
+  private void containers(String containerKind, List<Container> containers) {
     for (var container : containers) {
-      var who = word + " " + container.name();
+      var description = containerKind + " " + container.name();
       for (var variable : container.env()) {
         var key = variable.valueFrom().secretKeyRef();
         if (key.isPresent()) {
-          require(key.name(), who + " with envVar " + variable.name() + " referencing");
+          require(key.name(), description + " with envVar " + variable.name() + " referencing");
         }
       }
       for (var source : container.envFrom()) {
         if (source.secretRef().isPresent()) {
-          require(source.secretRef().name(), who + " with envFrom referencing");
+          require(source.secretRef().name(), description + " with envFrom referencing");
         }
       }
     }
@@ -80,7 +80,7 @@ final class MountableSecrets {
     }
   }
 
-  private void pulling(List<LocalObjectReference> references) {
+  private void checkPullSecrets(List<LocalObjectReference> references) {
     var allowed = account.imagePullSecrets().stream().map(LocalObjectReference::name).collect(Collectors.toSet());
     for (int i = 0; i < references.size(); i++) {
       var secret = references.get(i).name();

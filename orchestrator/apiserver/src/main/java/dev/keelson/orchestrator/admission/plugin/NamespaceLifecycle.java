@@ -45,7 +45,7 @@ final class NamespaceLifecycle implements Mutator {
   }
 
   private void check(Review review, String namespace) {
-    var found = lookup.sureView(Namespace.TYPE, "", namespace)
+    var found = lookup.viewOrRead(Namespace.TYPE, "", namespace)
         .orElseThrow(() -> Refusals.notFound("", "namespaces", namespace));
     if (review.operation() != Operation.CREATE || found.status().phase() != NamespacePhase.TERMINATING) {
       return;

@@ -42,7 +42,7 @@ final class NodeDeclaredFeatureValidator implements Checker {
     if (needed.isEmpty()) {
       return;
     }
-    var lacked = lookup.sure(Node.TYPE, "", name).map(NodeFeatures::lackedBy).orElse(Set.of());
+    var lacked = lookup.findOrRead(Node.TYPE, "", name).map(NodeFeatures::missingOn).orElse(Set.of());
     var missing = needed.stream().filter(lacked::contains).sorted().toList();
     if (!missing.isEmpty()) {
       throw review.forbidden(what + " requires features " + String.join(", ", missing)

@@ -34,7 +34,7 @@ final class PersistentVolumeClaimResize implements Checker {
       throw review.forbidden("Only bound persistent volume claims can be expanded");
     }
     var name = VolumeClaims.storageClass(old);
-    boolean grows = !name.isEmpty() && lookup.sure(StorageClass.TYPE, "", name)
+    boolean grows = !name.isEmpty() && lookup.findOrRead(StorageClass.TYPE, "", name)
         .flatMap(StorageClass::allowVolumeExpansion).orElse(false);
     if (!grows) {
       throw review.forbidden("only dynamically provisioned pvc can be resized and the storageclass that provisions the"

@@ -11,15 +11,15 @@ import dev.keelson.orchestrator.release.Release;
  * @param standard whether it is enabled by default
  */
 record Plugin(String name, boolean standard, Mutator mutator, Checker checker) {
-  private static final Mutator LEAVES_ALONE = _ -> { };
-  private static final Checker ALLOWS = _ -> { };
+  private static final Mutator NO_OP = _ -> { };
+  private static final Checker ALLOW_ALL = _ -> { };
 
   static Plugin mutating(String name, Mutator mutator) {
-    return new Plugin(name, true, mutator, ALLOWS);
+    return new Plugin(name, true, mutator, ALLOW_ALL);
   }
 
   static Plugin checking(String name, Checker checker) {
-    return new Plugin(name, true, LEAVES_ALONE, checker);
+    return new Plugin(name, true, NO_OP, checker);
   }
 
   static <P extends Mutator & Checker> Plugin both(String name, P plugin) {
@@ -28,7 +28,7 @@ record Plugin(String name, boolean standard, Mutator mutator, Checker checker) {
 
   /** Makes the plugin a no-op in releases before {@code first}; flags may still name it. */
   Plugin since(Release first, Release release) {
-    return release.atLeast(first) ? this : new Plugin(name, standard, LEAVES_ALONE, ALLOWS);
+    return release.atLeast(first) ? this : new Plugin(name, standard, NO_OP, ALLOW_ALL);
   }
 
   Plugin optional() {

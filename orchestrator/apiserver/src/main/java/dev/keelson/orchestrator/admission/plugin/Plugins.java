@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.admission.plugin;
 
 import dev.keelson.orchestrator.admission.Admission;
 import dev.keelson.orchestrator.admission.Lookup;
-import dev.keelson.orchestrator.admission.Permission;
+import dev.keelson.orchestrator.admission.PermissionCheck;
 import dev.keelson.orchestrator.admission.limitrange.LimitRanger;
 import dev.keelson.orchestrator.admission.plugin.node.NodeRestriction;
 import dev.keelson.orchestrator.admission.podsecurity.PodSecurity;
@@ -29,13 +29,13 @@ public final class Plugins {
    * @param extensions the webhooks and policies
    * @throws IllegalArgumentException if a plugin name is unknown
    */
-  public static Admission standard(Lookup lookup, Permission permission, RandomGenerator random, Extensions extensions,
-      Choice choice, Release release) {
+  public static Admission standard(Lookup lookup, PermissionCheck permission, RandomGenerator random,
+      Extensions extensions, PluginFlags flags, Release release) {
     var all = all(lookup, permission, random, extensions, release);
     var known = all.stream().map(Plugin::name).collect(Collectors.toSet());
-    refuseUnknown("enable-admission-plugins", choice.enabled(), known);
-    refuseUnknown("disable-admission-plugins", choice.disabled(), known);
-    var wanted = all.stream().filter(choice::takes).toList();
+    refuseUnknown("enable-admission-plugins", flags.enabled(), known);
+    refuseUnknown("disable-admission-plugins", flags.disabled(), known);
+    var wanted = all.stream().filter(flags::enables).toList();
     return new Admission(
         wanted.stream().map(Plugin::mutator).toList(), wanted.stream().map(Plugin::checker).toList());
   }
@@ -50,7 +50,7 @@ public final class Plugins {
   }
 
   private static List<Plugin> all(
-      Lookup lookup, Permission permission, RandomGenerator random, Extensions extensions, Release release) {
+      Lookup lookup, PermissionCheck permission, RandomGenerator random, Extensions extensions, Release release) {
     return List.of(
         Plugin.mutating("NamespaceLifecycle", new NamespaceLifecycle(lookup)),
         Plugin.both("LimitRanger", new LimitRanger(lookup, release)),

@@ -31,16 +31,16 @@ final class PodResizeValidator implements Checker {
     if (node.isEmpty() || spec.equals(review.old(Pod.TYPE).orElseThrow().spec())) {
       return;
     }
-    var found = lookup.sure(Node.TYPE, "", node)
+    var found = lookup.findOrRead(Node.TYPE, "", node)
         .orElseThrow(() -> review.forbidden("node \"" + node + "\" not found"));
     var system = found.metadata().labels().find("kubernetes.io/os").orElse("linux");
     if (!system.equals("linux")) {
       throw refusal(review, "UnsupportedPlatform", "a resize needs Linux, but node \"" + node + "\" runs " + system);
     }
-    fit(review, PodAmounts.requests(spec), Amounts.of(found.status().allocatable()));
+    requireFit(review, PodAmounts.requests(spec), Amounts.of(found.status().allocatable()));
   }
 
-  private static void fit(Review review, Amounts requests, Amounts allocatable) {
+  private static void requireFit(Review review, Amounts requests, Amounts allocatable) {
     var excess = Stream.of("cpu", "memory").filter(name -> requests.get(name).compareTo(allocatable.get(name)) > 0)
         .map(name -> name + ", requested: " + number(requests, name) + ", allocatable: " + number(allocatable, name))
         .toList();

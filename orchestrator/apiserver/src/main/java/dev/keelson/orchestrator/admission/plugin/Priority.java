@@ -27,7 +27,7 @@ final class Priority implements Mutator, Checker {
   @Override
   public void mutate(Review review) {
     if (review.subject().is(Pod.TYPE) && review.operation() != Operation.DELETE) {
-      review.object(Pod.TYPE).ifPresent(pod -> rank(review, pod.editSpec()));
+      review.object(Pod.TYPE).ifPresent(pod -> assignPriority(review, pod.editSpec()));
     }
   }
 
@@ -48,8 +48,8 @@ final class Priority implements Mutator, Checker {
             }));
   }
 
-  private void rank(Review review, PodSpec spec) {
-    review.old(Pod.TYPE).ifPresent(old -> keep(spec, old.spec()));
+  private void assignPriority(Review review, PodSpec spec) {
+    review.old(Pod.TYPE).ifPresent(old -> keepOldPriority(spec, old.spec()));
     if (review.operation() == Operation.UPDATE && release.atLeast(Release.V1_33)) {
       return; // validation refuses a change
     }
@@ -72,7 +72,7 @@ final class Priority implements Mutator, Checker {
   }
 
   /** An update by a client that does not know priorities keeps the pod's priority. */
-  private static void keep(PodSpec spec, PodSpec old) {
+  private static void keepOldPriority(PodSpec spec, PodSpec old) {
     if (!spec.hasPriority()) {
       old.priority().ifPresent(spec::setPriority);
     }
@@ -88,7 +88,7 @@ final class Priority implements Mutator, Checker {
     }
     var name = spec.priorityClassName();
     if (!name.isEmpty()) {
-      return Optional.of(lookup.sureView(PriorityClass.TYPE, "", name)
+      return Optional.of(lookup.viewOrRead(PriorityClass.TYPE, "", name)
           .orElseThrow(() -> review.forbidden("no PriorityClass with name " + name + " was found")));
     }
     return lookup.views(PriorityClass.TYPE, "").stream().filter(PriorityClass::globalDefault)

@@ -51,11 +51,11 @@ public final class RoleEscalation implements Checker {
   }
 
   private static boolean isHousekeeping(Optional<ObjectNode> old, ObjectNode object) {
-    return old.isPresent() && essence(old.get()).equals(essence(object));
+    return old.isPresent() && withoutHousekeeping(old.get()).equals(withoutHousekeeping(object));
   }
 
   /** Returns a copy without the fields that the garbage collector and the server itself change. */
-  private static ApiObject essence(ObjectNode object) {
+  private static ApiObject withoutHousekeeping(ObjectNode object) {
     var copy = ApiObject.of(object).copy();
     copy.editMetadata().removeOwnerReferences().removeFinalizers().removeManagedFields().removeResourceVersion()
         .removeGeneration();

@@ -32,7 +32,7 @@ final class RuntimeClasses implements Mutator, Checker {
       var spec = pod.editSpec();
       var name = spec.runtimeClassName().orElse("");
       if (!name.isEmpty()) {
-        var problems = Names.pathSegment(name);
+        var problems = Names.pathSegmentErrors(name);
         if (!problems.isEmpty()) {
           throw Refusals.badRequest("invalid resource name \"" + name + "\": " + problems);
         }
@@ -61,7 +61,7 @@ final class RuntimeClasses implements Mutator, Checker {
   }
 
   private RuntimeClass runtimeClass(Review review, String name) {
-    return lookup.sure(RuntimeClass.TYPE, "", name)
+    return lookup.findOrRead(RuntimeClass.TYPE, "", name)
         .orElseThrow(() -> review.forbidden("pod rejected: RuntimeClass \"" + name + "\" not found"));
   }
 

@@ -26,7 +26,7 @@ final class ServiceAccounts implements Mutator, Checker {
   private static final Wait FOR_ACCOUNT =
       Wait.forever().backingOff(new Backoff(Duration.ofMillis(10), Duration.ofSeconds(1)));
 
-  private static final int PAUSES = 7;
+  private static final int RETRIES = 7;
 
   private final Lookup lookup;
   private final TokenVolume volume;
@@ -46,24 +46,24 @@ final class ServiceAccounts implements Mutator, Checker {
   /** Runs after all plugins that change pods, because they may add secrets. A mirror pod has no service account. */
   @Override
   public void check(Review review) {
-    boolean begins = review.creates(Pod.TYPE);
-    if (!begins && !review.subject().is(Pod.TYPE, "ephemeralcontainers")) {
+    boolean isCreate = review.creates(Pod.TYPE);
+    if (!isCreate && !review.subject().is(Pod.TYPE, "ephemeralcontainers")) {
       return;
     }
     var spec = review.object(Pod.TYPE).orElseThrow().spec();
-    if (begins && review.object(Pod.TYPE).orElseThrow().metadata().annotations().containsKey(MIRROR)) {
+    if (isCreate && review.object(Pod.TYPE).orElseThrow().metadata().annotations().containsKey(MIRROR)) {
       checkMirror(review, spec);
       return;
     }
     var name = spec.serviceAccountName();
     if (name.isEmpty()) {
-      if (begins) {
+      if (isCreate) {
         throw review.forbidden("no service account specified: a mutating webhook or policy has removed it");
       }
       return;
     }
     var account = account(review, name);
-    if (begins) {
+    if (isCreate) {
       MountableSecrets.check(review, account, spec);
     } else {
       MountableSecrets.checkEphemeral(review, account, spec);
@@ -80,7 +80,7 @@ final class ServiceAccounts implements Mutator, Checker {
     var name = spec.serviceAccountName();
     var account = account(review, name.isEmpty() ? DEFAULT : name);
     spec.setServiceAccountName(account.name()).setServiceAccount(account.name());
-    if (mounts(account, spec)) {
+    if (shouldAutomount(account, spec)) {
       volume.mount(spec);
     }
     if (spec.imagePullSecrets().isEmpty() && !account.imagePullSecrets().isEmpty()) {
@@ -106,31 +106,32 @@ final class ServiceAccounts implements Mutator, Checker {
 
   private ServiceAccount account(Review review, String name) {
     var namespace = review.subject().namespace();
-    int pauses = name.equals(DEFAULT) ? PAUSES : 0;
+    int retries = name.equals(DEFAULT) ? RETRIES : 0;
     var misses = new AtomicInteger();
     try {
       return FOR_ACCOUNT.<ServiceAccount, RuntimeException>untilPresent(() -> {
         var account = misses.get() == 0
-            ? lookup.sureView(ServiceAccount.TYPE, namespace, name) : lookup.read(ServiceAccount.TYPE, namespace, name);
-        if (account.isEmpty() && misses.incrementAndGet() > pauses) {
+            ? lookup.viewOrRead(ServiceAccount.TYPE, namespace, name)
+            : lookup.read(ServiceAccount.TYPE, namespace, name);
+        if (account.isEmpty() && misses.incrementAndGet() > retries) {
           throw missing(review, namespace, name);
         }
         return account;
       }).orElseThrow();
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw missing(review, namespace, name);
     }
   }
 
   private static Refusal missing(Review review, String namespace, String name) {
-    var problems = Names.pathSegment(name);
+    var problems = Names.pathSegmentErrors(name);
     return review.forbidden("error looking up service account " + namespace + "/" + name + ": " + (problems.isEmpty()
         ? "serviceaccount \"" + name + "\" not found" : "invalid resource name \"" + name + "\": " + problems));
   }
 
   /** The pod's setting overrides the service account's. */
-  private static boolean mounts(ServiceAccount account, PodSpec spec) {
+  private static boolean shouldAutomount(ServiceAccount account, PodSpec spec) {
     return spec.automountServiceAccountToken().or(account::automountServiceAccountToken).orElse(true);
   }
 }

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.admission.plugin;
 
-import dev.keelson.orchestrator.admission.Permission;
+import dev.keelson.orchestrator.admission.PermissionCheck;
 import dev.keelson.orchestrator.user.User;
 
 /** Checks permissions for a signer of certificates: for its name, or for its whole domain. */
@@ -9,7 +9,7 @@ final class Signers {
 
   private Signers() {}
 
-  static boolean allows(Permission permission, User user, String verb, String signer) {
+  static boolean allows(PermissionCheck permission, User user, String verb, String signer) {
     return permission.allows(user, verb, GROUP, "signers", "", signer)
         || permission.allows(user, verb, GROUP, "signers", "", domain(signer) + "/*");
   }

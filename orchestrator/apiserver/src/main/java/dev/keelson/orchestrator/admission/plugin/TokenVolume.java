@@ -67,14 +67,14 @@ final class TokenVolume {
   private static void add(PodSpec spec, String name) {
     var token = VolumeProjection.empty();
     token.editServiceAccountToken().setExpirationSeconds(TOKEN_SECONDS).setPath("token");
-    var authority = VolumeProjection.empty();
-    authority.editConfigMap().setName("kube-root-ca.crt").editItems()
+    var rootCa = VolumeProjection.empty();
+    rootCa.editConfigMap().setName("kube-root-ca.crt").editItems()
         .add(KeyToPath.empty().setKey("ca.crt").setPath("ca.crt"));
     var namespace = VolumeProjection.empty();
     namespace.editDownwardAPI().editItems().add(DownwardAPIVolumeFile.empty().setPath("namespace")
         .setFieldRef(ObjectFieldSelector.empty().setApiVersion("v1").setFieldPath("metadata.namespace")));
     spec.editVolumes().add(Volume.empty().setName(name).setProjected(
-        ProjectedVolumeSource.empty().setSources(List.of(token, authority, namespace)).setDefaultMode(MODE)));
+        ProjectedVolumeSource.empty().setSources(List.of(token, rootCa, namespace)).setDefaultMode(MODE)));
   }
 
   private String suffix() {

@@ -9,10 +9,10 @@ interface Check {
 
   /** Skips the check for Windows pods, where the setting does not exist. */
   default Check exceptOnWindows() {
-    return pod -> pod.isForWindows() ? Finding.NOTHING : find(pod);
+    return pod -> pod.isForWindows() ? Finding.NONE : find(pod);
   }
 
-  default Check exceptWithOwnUsers() {
-    return pod -> pod.hasOwnUsers() ? Finding.NOTHING : find(pod);
+  default Check exceptInUserNamespace() {
+    return pod -> pod.hasUserNamespace() ? Finding.NONE : find(pod);
   }
 }

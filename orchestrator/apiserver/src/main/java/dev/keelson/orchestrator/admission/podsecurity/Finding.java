@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  * @param detail may be empty
  */
 record Finding(String reason, String detail) {
-  static final Optional<Finding> NOTHING = Optional.empty();
+  static final Optional<Finding> NONE = Optional.empty();
 
   static Optional<Finding> of(String reason, String detail) {
     return Optional.of(new Finding(reason, detail));

@@ -21,7 +21,7 @@ final class HostChecks {
     if (pod.spec().hostIPC()) {
       shared.add("hostIPC=true");
     }
-    return shared.isEmpty() ? Finding.NOTHING : Finding.of("host namespaces", String.join(", ", shared));
+    return shared.isEmpty() ? Finding.NONE : Finding.of("host namespaces", String.join(", ", shared));
   }
 
   static Optional<Finding> paths(PodView pod) {
@@ -32,8 +32,8 @@ final class HostChecks {
       }
     }
     return volumes.isEmpty()
-        ? Finding.NOTHING
-        : Finding.of("hostPath volumes", Wording.count("volume", volumes) + " " + Wording.quoted(volumes));
+        ? Finding.NONE
+        : Finding.of("hostPath volumes", Wording.pluralize("volume", volumes) + " " + Wording.quoted(volumes));
   }
 
   static Optional<Finding> ports(PodView pod) {
@@ -51,8 +51,8 @@ final class HostChecks {
         ports.addAll(own);
       }
     }
-    return users.isEmpty() ? Finding.NOTHING : Finding.of("hostPort", Wording.containers(users) + " "
-        + Wording.use(users) + " " + Wording.count("hostPort", ports) + " " + String.join(", ", ports));
+    return users.isEmpty() ? Finding.NONE : Finding.of("hostPort", Wording.containers(users) + " "
+        + Wording.use(users) + " " + Wording.pluralize("hostPort", ports) + " " + String.join(", ", ports));
   }
 
   static Optional<Finding> probes(PodView pod) {
@@ -64,16 +64,16 @@ final class HostChecks {
         hosts.add(host);
       }
     }
-    return users.isEmpty() ? Finding.NOTHING : Finding.of("probe or lifecycle host", Wording.containers(users) + " "
-        + Wording.use(List.copyOf(users)) + " " + Wording.count("probe or lifecycle host", hosts) + " "
+    return users.isEmpty() ? Finding.NONE : Finding.of("probe or lifecycle host", Wording.containers(users) + " "
+        + Wording.use(List.copyOf(users)) + " " + Wording.pluralize("probe or lifecycle host", hosts) + " "
         + Wording.quoted(hosts));
   }
 
   static Optional<Finding> windowsProcesses(PodView pod) {
-    var setters = pod.setters(each -> each.windowsOptions().hostProcess().orElse(false));
-    return setters.isEmpty()
-        ? Finding.NOTHING
-        : Finding.of("hostProcess", setters + " must not set securityContext.windowsOptions.hostProcess=true");
+    var offenders = pod.offenders(each -> each.windowsOptions().hostProcess().orElse(false));
+    return offenders.isEmpty()
+        ? Finding.NONE
+        : Finding.of("hostProcess", offenders + " must not set securityContext.windowsOptions.hostProcess=true");
   }
 
   private static List<String> hosts(Container container) {

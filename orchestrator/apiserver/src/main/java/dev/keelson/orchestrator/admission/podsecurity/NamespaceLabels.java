@@ -46,7 +46,7 @@ final class NamespaceLabels {
     return !now.equals(before) && now.level() != Level.PRIVILEGED && !relaxed;
   }
 
-  private void warn(Review review, Standard standard) {
+  private void warn(Review review, LevelVersion standard) {
     var name = review.subject().name();
     var pods = lookup.list(Pod.TYPE, name);
     if (pods.size() > PODS_MAX) {

@@ -60,7 +60,7 @@ public final class PodSecurity implements Checker {
       AuditContext.current().annotate(Policy.PREFIX + "enforce-policy", policy.enforce().toString());
       audit(policy, PodView.of(pod));
     }
-    if (policy.isNothing()) {
+    if (policy.allowsAll()) {
       return;
     }
     var view = PodView.of(pod);
@@ -82,7 +82,7 @@ public final class PodSecurity implements Checker {
     }
   }
 
-  private Optional<String> violations(Standard standard, PodView pod) {
+  private Optional<String> violations(LevelVersion standard, PodView pod) {
     var findings = rules.find(standard, pod);
     return findings.isEmpty()
         ? Optional.empty() : Optional.of("would violate PodSecurity \"" + standard + "\": " + Finding.text(findings));
@@ -90,7 +90,7 @@ public final class PodSecurity implements Checker {
 
   private Policy policy(Review review) {
     var namespace = review.subject().namespace();
-    return Policy.of(lookup.sureView(Namespace.TYPE, "", namespace).orElseThrow(() ->
+    return Policy.of(lookup.viewOrRead(Namespace.TYPE, "", namespace).orElseThrow(() ->
         Refusals.internal("failed to lookup namespace \"" + namespace + "\"")));
   }
 

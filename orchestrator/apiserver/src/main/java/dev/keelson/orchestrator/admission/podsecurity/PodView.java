@@ -21,13 +21,13 @@ record PodView(ObjectMeta metadata, PodSpec spec) {
   }
 
   /** Returns the names of the containers whose own security context is bad. */
-  List<String> named(Predicate<SecurityContext> bad) {
+  List<String> containersWhere(Predicate<SecurityContext> bad) {
     return containers().stream().filter(each -> bad.test(each.securityContext())).map(Container::name).toList();
   }
 
   /** Names the pod and the containers whose security context is bad; empty if there are none. */
-  String setters(Predicate<SecurityContext> bad) {
-    return Wording.setters(bad.test(security()), named(bad));
+  String offenders(Predicate<SecurityContext> bad) {
+    return Wording.offenders(bad.test(security()), containersWhere(bad));
   }
 
   /** Returns the fields of the pod's security context that also exist in a container's. */
@@ -45,7 +45,7 @@ record PodView(ObjectMeta metadata, PodSpec spec) {
   }
 
   /** Whether the pod has its own user namespace, so that its root is not root on the node. */
-  boolean hasOwnUsers() {
+  boolean hasUserNamespace() {
     return !spec.hostUsers().orElse(true);
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param errors one for each label with an invalid value
  */
-record Policy(Standard enforce, Standard audit, Standard warn, List<FieldError> errors) {
+record Policy(LevelVersion enforce, LevelVersion audit, LevelVersion warn, List<FieldError> errors) {
   static final String PREFIX = "pod-security.kubernetes.io/";
 
   static Policy of(Namespace namespace) {
@@ -23,33 +23,33 @@ record Policy(Standard enforce, Standard audit, Standard warn, List<FieldError> 
     var warn = read(labels, "warn", Level.PRIVILEGED, errors);
     boolean enforces = Level.of(labels.getOrZero(PREFIX + "enforce")).isPresent();
     if (enforces && !labels.containsKey(PREFIX + "warn") && enforce.level().compareTo(warn.level()) > 0) {
-      warn = labels.containsKey(PREFIX + "warn-version") ? warn.at(enforce.level()) : enforce;
+      warn = labels.containsKey(PREFIX + "warn-version") ? warn.with(enforce.level()) : enforce;
     }
     return new Policy(enforce, audit, warn, List.copyOf(errors));
   }
 
-  boolean isNothing() {
+  boolean allowsAll() {
     return errors.isEmpty() && enforce.level() == Level.PRIVILEGED && warn.level() == Level.PRIVILEGED;
   }
 
-  private static Standard read(MapView<String> labels, String mode, Level otherwise, List<FieldError> errors) {
-    var standard = Standard.NONE;
+  private static LevelVersion read(MapView<String> labels, String mode, Level otherwise, List<FieldError> errors) {
+    var standard = LevelVersion.NONE;
     if (labels.containsKey(PREFIX + mode)) {
       var text = labels.getOrZero(PREFIX + mode);
       var level = Level.of(text);
       if (level.isEmpty()) {
         errors.add(error(mode, text, Level.EXPECTED));
       }
-      standard = standard.at(level.orElse(otherwise));
+      standard = standard.with(level.orElse(otherwise));
     }
     var versionLabel = mode + "-version";
     if (labels.containsKey(PREFIX + versionLabel)) {
       var text = labels.getOrZero(PREFIX + versionLabel);
-      var minor = Standard.version(text);
+      var minor = LevelVersion.version(text);
       if (minor.isEmpty()) {
-        errors.add(error(versionLabel, text, Standard.EXPECTED));
+        errors.add(error(versionLabel, text, LevelVersion.EXPECTED));
       }
-      standard = standard.at(minor.orElse(Standard.LATEST));
+      standard = standard.with(minor.orElse(LevelVersion.LATEST));
     }
     return standard;
   }

@@ -26,7 +26,7 @@ final class ProfileChecks {
   static Optional<Finding> appArmor(PodView pod) {
     var types = pod.securityContexts().map(SecurityContext::appArmorProfile).filter(ProfileChecks::isUnconfined)
         .map(AppArmorProfile::typeText).distinct().sorted().toList();
-    var setters = pod.setters(each -> isUnconfined(each.appArmorProfile()));
+    var offenders = pod.offenders(each -> isUnconfined(each.appArmorProfile()));
     var annotations = new TreeSet<String>();
     for (var annotation : pod.metadata().annotations().entrySet()) {
       var profile = annotation.getValue();
@@ -38,27 +38,27 @@ final class ProfileChecks {
     var values = new ArrayList<>(types);
     values.addAll(annotations);
     var all = new ArrayList<String>();
-    if (!setters.isEmpty()) {
-      all.add(setters);
+    if (!offenders.isEmpty()) {
+      all.add(offenders);
     }
     if (!annotations.isEmpty()) {
-      all.add(Wording.count("annotation", annotations));
+      all.add(Wording.pluralize("annotation", annotations));
     }
-    return all.isEmpty() ? Finding.NOTHING : Finding.of(Wording.count("forbidden AppArmor profile", values),
+    return all.isEmpty() ? Finding.NONE : Finding.of(Wording.pluralize("forbidden AppArmor profile", values),
         String.join(" and ", all) + " must not set AppArmor profile type to " + Wording.quoted(values));
   }
 
   static Optional<Finding> seLinux(PodView pod, int minor) {
-    var setters = pod.setters(each -> isUnusual(each.seLinuxOptions(), minor));
-    if (setters.isEmpty()) {
-      return Finding.NOTHING;
+    var offenders = pod.offenders(each -> isForbidden(each.seLinuxOptions(), minor));
+    if (offenders.isEmpty()) {
+      return Finding.NONE;
     }
     var options = pod.securityContexts().map(SecurityContext::seLinuxOptions).toList();
     var types = new TreeSet<String>();
     options.stream().map(SELinuxOptions::type).filter(type -> !isContainerType(type, minor)).forEach(types::add);
     var faults = new ArrayList<String>();
     if (!types.isEmpty()) {
-      faults.add(Wording.count("type", types) + " " + Wording.quoted(types));
+      faults.add(Wording.pluralize("type", types) + " " + Wording.quoted(types));
     }
     if (options.stream().anyMatch(each -> !each.user().isEmpty())) {
       faults.add("user may not be set");
@@ -67,7 +67,7 @@ final class ProfileChecks {
       faults.add("role may not be set");
     }
     return Finding.of("seLinuxOptions",
-        setters + " set forbidden securityContext.seLinuxOptions: " + String.join("; ", faults));
+        offenders + " set forbidden securityContext.seLinuxOptions: " + String.join("; ", faults));
   }
 
   /** Checks the annotations that selected seccomp profiles before Kubernetes 1.19. */
@@ -83,19 +83,19 @@ final class ProfileChecks {
         forbidden.add(key + "=\"" + profile + "\"");
       }
     }
-    return forbidden.isEmpty() ? Finding.NOTHING : Finding.of("seccompProfile",
-        "forbidden " + Wording.count("annotation", forbidden) + " " + String.join(", ", forbidden));
+    return forbidden.isEmpty() ? Finding.NONE : Finding.of("seccompProfile",
+        "forbidden " + Wording.pluralize("annotation", forbidden) + " " + String.join(", ", forbidden));
   }
 
   static Optional<Finding> seccomp(PodView pod) {
-    var setters = pod.setters(each -> isUnconfined(each.seccompProfile()));
-    if (setters.isEmpty()) {
-      return Finding.NOTHING;
+    var offenders = pod.offenders(each -> isUnconfined(each.seccompProfile()));
+    if (offenders.isEmpty()) {
+      return Finding.NONE;
     }
     var types = pod.securityContexts().map(SecurityContext::seccompProfile).filter(ProfileChecks::isUnconfined)
         .map(SeccompProfile::typeText).distinct().sorted().toList();
     return Finding.of("seccompProfile",
-        setters + " must not set securityContext.seccompProfile.type to " + Wording.quoted(types));
+        offenders + " must not set securityContext.seccompProfile.type to " + Wording.quoted(types));
   }
 
   static Optional<Finding> seccompRequired(PodView pod) {
@@ -103,8 +103,8 @@ final class ProfileChecks {
     if (bad.isPresent() || pod.security().hasSeccompProfile()) {
       return bad;
     }
-    var unconfined = pod.named(each -> !each.hasSeccompProfile());
-    return unconfined.isEmpty() ? Finding.NOTHING : Finding.of("seccompProfile", "pod or "
+    var unconfined = pod.containersWhere(each -> !each.hasSeccompProfile());
+    return unconfined.isEmpty() ? Finding.NONE : Finding.of("seccompProfile", "pod or "
         + Wording.containers(unconfined) + " must set securityContext.seccompProfile.type to \"RuntimeDefault\" or"
         + " \"Localhost\"");
   }
@@ -117,7 +117,7 @@ final class ProfileChecks {
     return profile.isPresent() && !CONFINED.contains(profile.typeText());
   }
 
-  private static boolean isUnusual(SELinuxOptions options, int minor) {
+  private static boolean isForbidden(SELinuxOptions options, int minor) {
     return !isContainerType(options.type(), minor) || !options.user().isEmpty() || !options.role().isEmpty();
   }
 

@@ -11,14 +11,14 @@ import java.util.Optional;
 final class Rules {
   private static final List<Rule> ALL = List.of(
       Rule.baseline("appArmorProfile", 0, ProfileChecks::appArmor),
-      Rule.baseline("capabilities_baseline", 0, ContainerChecks::unusualCapabilities),
+      Rule.baseline("capabilities_baseline", 0, ContainerChecks::nonDefaultCapabilities),
       Rule.baseline("hostNamespaces", 0, HostChecks::namespaces),
       Rule.baseline("hostPathVolumes", 0, HostChecks::paths),
       Rule.baseline("hostPorts", 0, HostChecks::ports),
       Rule.baseline("hostProbesAndHostLifecycle", 34, HostChecks::probes),
       Rule.baseline("privileged", 0, ContainerChecks::privileged),
       Rule.baseline("procMount", 0, ContainerChecks::procMount),
-      Rule.baseline("procMount", 35, ((Check) ContainerChecks::procMount).exceptWithOwnUsers()),
+      Rule.baseline("procMount", 35, ((Check) ContainerChecks::procMount).exceptInUserNamespace()),
       Rule.baseline("seLinuxOptions", 0, pod -> ProfileChecks.seLinux(pod, 0)),
       Rule.baseline("seLinuxOptions", 31, pod -> ProfileChecks.seLinux(pod, 31)),
       Rule.baseline("seccompProfile_baseline", 0, ProfileChecks::seccompAnnotations),
@@ -38,9 +38,9 @@ final class Rules {
       Rule.restricted("procMount_restricted", 35, ContainerChecks::procMount).insteadOf("procMount"),
       Rule.restricted("restrictedVolumes", 0, Volumes::find).insteadOf("hostPathVolumes"),
       Rule.restricted("runAsNonRoot", 0, UserChecks::nonRoot),
-      Rule.restricted("runAsNonRoot", 35, ((Check) UserChecks::nonRoot).exceptWithOwnUsers()),
+      Rule.restricted("runAsNonRoot", 35, ((Check) UserChecks::nonRoot).exceptInUserNamespace()),
       Rule.restricted("runAsUser", 23, UserChecks::root),
-      Rule.restricted("runAsUser", 35, ((Check) UserChecks::root).exceptWithOwnUsers()),
+      Rule.restricted("runAsUser", 35, ((Check) UserChecks::root).exceptInUserNamespace()),
       Rule.restricted("seccompProfile_restricted", 19, ProfileChecks::seccompRequired)
           .insteadOf("seccompProfile_baseline"),
       Rule.restricted("seccompProfile_restricted", 25, ((Check) ProfileChecks::seccompRequired).exceptOnWindows())
@@ -55,16 +55,16 @@ final class Rules {
    * reported 1.32 had all of these rules.
    */
   Rules(Release release) {
-    minorMax = release.atLeast(Release.V1_33) ? release.minor() : Standard.LATEST;
+    minorMax = release.atLeast(Release.V1_33) ? release.minor() : LevelVersion.LATEST;
   }
 
   /** Returns the pod's violations: baseline rules first, then restricted ones, each sorted by id. */
-  List<Finding> find(Standard standard, PodView pod) {
-    return of(standard.at(Math.min(standard.minor(), minorMax))).stream().map(rule -> rule.check().find(pod))
+  List<Finding> find(LevelVersion standard, PodView pod) {
+    return of(standard.with(Math.min(standard.minor(), minorMax))).stream().map(rule -> rule.check().find(pod))
         .flatMap(Optional::stream).toList();
   }
 
-  private static List<Rule> of(Standard standard) {
+  private static List<Rule> of(LevelVersion standard) {
     var rules = new HashMap<String, Rule>();
     var replaced = new HashSet<String>();
     for (var rule : ALL) {

@@ -33,6 +33,6 @@ final class Sysctls {
         forbidden.add(name);
       }
     }
-    return forbidden.isEmpty() ? Finding.NOTHING : Finding.of("forbidden sysctls", String.join(", ", forbidden));
+    return forbidden.isEmpty() ? Finding.NONE : Finding.of("forbidden sysctls", String.join(", ", forbidden));
   }
 }

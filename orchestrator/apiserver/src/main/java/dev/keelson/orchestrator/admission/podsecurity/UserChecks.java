@@ -9,20 +9,20 @@ final class UserChecks {
   private UserChecks() {}
 
   static Optional<Finding> nonRoot(PodView pod) {
-    var setters = pod.setters(each -> !each.runAsNonRoot().orElse(true));
-    if (!setters.isEmpty()) {
-      return Finding.of(REASON, setters + " must not set securityContext.runAsNonRoot=false");
+    var offenders = pod.offenders(each -> !each.runAsNonRoot().orElse(true));
+    if (!offenders.isEmpty()) {
+      return Finding.of(REASON, offenders + " must not set securityContext.runAsNonRoot=false");
     }
     if (pod.security().runAsNonRoot().orElse(false)) {
-      return Finding.NOTHING;
+      return Finding.NONE;
     }
-    var silent = pod.named(each -> !each.hasRunAsNonRoot());
-    return silent.isEmpty() ? Finding.NOTHING : Finding.of(REASON,
-        "pod or " + Wording.containers(silent) + " must set securityContext.runAsNonRoot=true");
+    var unset = pod.containersWhere(each -> !each.hasRunAsNonRoot());
+    return unset.isEmpty() ? Finding.NONE : Finding.of(REASON,
+        "pod or " + Wording.containers(unset) + " must set securityContext.runAsNonRoot=true");
   }
 
   static Optional<Finding> root(PodView pod) {
-    var setters = pod.setters(each -> each.runAsUser().orElse(-1) == 0);
-    return setters.isEmpty() ? Finding.NOTHING : Finding.of("runAsUser=0", setters + " must not set runAsUser=0");
+    var offenders = pod.offenders(each -> each.runAsUser().orElse(-1) == 0);
+    return offenders.isEmpty() ? Finding.NONE : Finding.of("runAsUser=0", offenders + " must not set runAsUser=0");
   }
 }

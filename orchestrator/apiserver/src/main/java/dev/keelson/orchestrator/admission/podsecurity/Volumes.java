@@ -23,8 +23,8 @@ final class Volumes {
         types.add(type(volume));
       }
     }
-    return bad.isEmpty() ? Finding.NOTHING : Finding.of("restricted volume types", Wording.count("volume", bad) + " "
-        + Wording.quoted(bad) + " " + Wording.use(bad) + " " + Wording.count("restricted volume type", types) + " "
+    return bad.isEmpty() ? Finding.NONE : Finding.of("restricted volume types", Wording.pluralize("volume", bad) + " "
+        + Wording.quoted(bad) + " " + Wording.use(bad) + " " + Wording.pluralize("restricted volume type", types) + " "
         + Wording.quoted(types));
   }
 

@@ -15,25 +15,25 @@ final class Wording {
   }
 
   /** Returns the word in the plural, unless there is exactly one item. */
-  static String count(String word, Collection<String> items) {
+  static String pluralize(String word, Collection<String> items) {
     return items.size() == 1 ? word : word + "s";
   }
 
   /** Returns for example {@code containers "a", "b"}. */
   static String containers(Collection<String> names) {
-    return count("container", names) + " " + quoted(names);
+    return pluralize("container", names) + " " + quoted(names);
   }
 
   /** Returns for example {@code pod and container "a"}; empty if there is nothing to name. */
-  static String setters(boolean pod, Collection<String> containers) {
-    var setters = new ArrayList<String>();
+  static String offenders(boolean pod, Collection<String> containers) {
+    var offenders = new ArrayList<String>();
     if (pod) {
-      setters.add("pod");
+      offenders.add("pod");
     }
     if (!containers.isEmpty()) {
-      setters.add(containers(containers));
+      offenders.add(containers(containers));
     }
-    return String.join(" and ", setters);
+    return String.join(" and ", offenders);
   }
 
   static String use(List<String> users) {

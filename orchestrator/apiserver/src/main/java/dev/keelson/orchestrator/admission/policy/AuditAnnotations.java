@@ -52,7 +52,7 @@ record AuditAnnotations(String policy, Map<String, Expression> expressions) {
   }
 
   /** Records a failed validation whose binding has the action Audit. */
-  void failure(ValidatingAdmissionPolicyBinding binding, int index, String message) {
+  void recordFailure(ValidatingAdmissionPolicyBinding binding, int index, String message) {
     var failures = JsonNodeFactory.instance.arrayNode();
     failures.addObject().put("message", message).put("policy", policy).put("binding", binding.name())
         .put("expressionIndex", index).set("validationActions", binding.spec().validationActions().json());

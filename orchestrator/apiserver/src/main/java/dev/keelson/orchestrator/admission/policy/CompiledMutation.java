@@ -3,10 +3,10 @@ package dev.keelson.orchestrator.admission.policy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.admission.match.Vocabulary;
+import dev.keelson.orchestrator.admission.match.AdmissionEnvironments;
 import dev.keelson.orchestrator.apply.typed.FieldType;
 import dev.keelson.orchestrator.apply.typed.Merge;
-import dev.keelson.orchestrator.apply.typed.Typing;
+import dev.keelson.orchestrator.apply.typed.TypeValidation;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.cel.Budget;
 import dev.keelson.orchestrator.cel.Expression;
@@ -25,7 +25,7 @@ record CompiledMutation(Expression expression, boolean isJsonPatch) {
   static CompiledMutation of(Mutation mutation) {
     boolean json = mutation.patchType() == PatchType.JSON_PATCH;
     var text = json ? mutation.jsonPatch().expression() : mutation.applyConfiguration().expression();
-    return new CompiledMutation(Vocabulary.mutations().compileStored(text), json);
+    return new CompiledMutation(AdmissionEnvironments.mutations().compileStored(text), json);
   }
 
   /** Returns a changed copy of the object, or throws a {@link BadExpression}. */
@@ -50,7 +50,7 @@ record CompiledMutation(Expression expression, boolean isJsonPatch) {
 
   private static ObjectNode merge(ObjectNode object, ObjectNode configuration, Shape shape) {
     configuration.remove(List.of("apiVersion", "kind"));
-    var errors = Typing.errors(configuration, shape);
+    var errors = TypeValidation.errors(configuration, shape);
     if (!errors.isEmpty()) {
       throw new BadExpression("error applying patch: failed to convert patch object to typed object: " + errors);
     }
@@ -72,7 +72,7 @@ record CompiledMutation(Expression expression, boolean isJsonPatch) {
         findAtomics(path + "[" + i + "]", value.get(i), type.item(), found);
       }
     } else {
-      value.propertyStream().filter(member -> type.names(member.getKey())).forEach(member ->
+      value.propertyStream().filter(member -> type.hasField(member.getKey())).forEach(member ->
           findAtomics(path + "." + member.getKey(), member.getValue(), type.member(member.getKey()), found));
     }
   }

@@ -35,9 +35,9 @@ final class LazyVariables extends AbstractMap<String, Object> {
   }
 
   private Object value(Expression expression) {
-    var there = known.get(expression);
-    if (there != null) {
-      return there;
+    var cached = known.get(expression);
+    if (cached != null) {
+      return cached;
     }
     var value = expression.evaluate(context, budget);
     known.put(expression, value);

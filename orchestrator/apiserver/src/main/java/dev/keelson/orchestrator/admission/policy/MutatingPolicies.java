@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * reinvocationPolicy: IfNeeded} that ran in the first pass takes part.
  */
 public final class MutatingPolicies implements Mutator {
-  private static final FirstPass NOTHING = new FirstPass(false, () -> { });
+  private static final FirstPass NO_OP = new FirstPass(false, () -> { });
 
   private final BoundMutations mutations;
   private final Lookup lookup;
@@ -61,53 +61,53 @@ public final class MutatingPolicies implements Mutator {
   @Override
   public FirstPass firstPass(Review review) {
     if (mutations.isEmpty() || review.object().isEmpty() || ExemptWrites.fromPolicies(review)) {
-      return NOTHING;
+      return NO_OP;
     }
-    var invocations = mutations.all().stream().filter(bound -> form(bound, review).isPresent())
+    var invocations = mutations.all().stream().filter(bound -> matchedVersion(bound, review).isPresent())
         .flatMap(bound -> invocations(bound, review).stream()).toList();
     return pass(invocations, review);
   }
 
   private FirstPass pass(List<Invocation> invocations, Review review) {
     // As in Kubernetes, rules and selectors see the object before any policy of this pass has changed it.
-    var forms = invocations.stream().map(each -> form(each.bound(), review)).toList();
-    var again = new ArrayList<Invocation>();
+    var versions = invocations.stream().map(each -> matchedVersion(each.bound(), review)).toList();
+    var toReinvoke = new ArrayList<Invocation>();
     boolean applied = false;
     for (int i = 0; i < invocations.size(); i++) {
       var invocation = invocations.get(i);
-      var outcome = forms.get(i).map(form -> invoke(invocation, form, review)).orElse(Outcome.SKIPPED);
+      var outcome = versions.get(i).map(version -> invoke(invocation, version, review)).orElse(Outcome.SKIPPED);
       applied |= outcome == Outcome.APPLIED;
       if (outcome != Outcome.SKIPPED && invocation.bound().policy().reinvoked()) {
-        again.add(invocation);
+        toReinvoke.add(invocation);
       }
     }
-    return new FirstPass(applied, () -> pass(again, review));
+    return new FirstPass(applied, () -> pass(toReinvoke, review));
   }
 
-  private Optional<Resource> form(Bound bound, Review review) {
-    return bound.policy().scope().of(review, lookup).filter(_ ->
-        MatchScope.ofResources(bound.binding().spec().matchResources()).of(review, lookup).isPresent());
+  private Optional<Resource> matchedVersion(Bound bound, Review review) {
+    return bound.policy().scope().matchVersion(review, lookup).filter(_ ->
+        MatchScope.ofResources(bound.binding().spec().matchResources()).matchVersion(review, lookup).isPresent());
   }
 
   private List<Invocation> invocations(Bound bound, Review review) {
-    var parameters = new Parameters(lookup)
-        .of(bound.policy().paramKind(), bound.binding().spec().paramRef(), review.subject().namespace());
+    var parameters = new ParameterResolver(lookup)
+        .resolve(bound.policy().paramKind(), bound.binding().spec().paramRef(), review.subject().namespace());
     parameters.error().ifPresent(why -> fail(bound, review, Reason.FORBIDDEN, why));
     return parameters.found().stream().map(each -> new Invocation(bound, each)).toList();
   }
 
-  private Outcome invoke(Invocation invocation, Resource form, Review review) {
+  private Outcome invoke(Invocation invocation, Resource version, Review review) {
     var policy = invocation.bound().policy();
-    var seen = ConvertedReview.as(form, review, lookup.forms());
-    var variables = EvaluationContext.of(seen, authorizer);
+    var versioned = ConvertedReview.toVersion(version, review, lookup.converter());
+    var variables = EvaluationContext.of(versioned, authorizer);
     variables.put("params", EvaluationContext.value(invocation.parameters()));
     var namespace = review.subject().namespace();
     if (!namespace.isEmpty() && !review.subject().resource().qualified().equals("namespaces")) {
-      variables.put("namespaceObject", EvaluationContext.value(lookup.sure("", "namespaces", "", namespace)));
+      variables.put("namespaceObject", EvaluationContext.value(lookup.findOrRead("", "namespaces", "", namespace)));
     }
     try {
       variables.put("variables", new LazyVariables(policy.variables(), variables, new Budget(Budget.CONDITIONS)));
-      if (!policy.conditions().hold(variables)) {
+      if (!policy.conditions().allTrue(variables)) {
         return Outcome.SKIPPED;
       }
     } catch (BadExpression failed) {
@@ -115,34 +115,34 @@ public final class MutatingPolicies implements Mutator {
       return Outcome.SKIPPED;
     }
     var outcome = Outcome.FAILED;
-    var changed = seen.object().orElseThrow();
+    var changed = versioned.object().orElseThrow();
     for (var mutation : policy.mutations()) {
       var budget = new Budget(Budget.RULES);
       variables.put("object", EvaluationContext.value(Optional.of(changed)));
       variables.put("variables", new LazyVariables(policy.variables(), variables, budget));
       try {
-        changed = apply(mutation, form, changed, variables, budget);
+        changed = apply(mutation, version, changed, variables, budget);
         outcome = Outcome.APPLIED;
       } catch (BadExpression failed) {
         fail(invocation.bound(), review, Reason.INVALID, failed.text());
       }
     }
-    if (!Trees.same(changed, seen.object().orElseThrow())) {
-      var converted = ConvertedReview.converted(changed, form, review.subject().resource(), lookup.forms());
+    if (!Trees.same(changed, versioned.object().orElseThrow())) {
+      var converted = ConvertedReview.converted(changed, version, review.subject().resource(), lookup.converter());
       review.object().orElseThrow().removeAll().setAll(converted);
     }
     return outcome;
   }
 
   private ObjectNode apply(
-      CompiledMutation mutation, Resource form, ObjectNode object, Map<String, Object> variables, Budget budget) {
-    var shape = objects.target(form, object).<Shape>map(Target::shape).orElse(AnyShape.ANY);
+      CompiledMutation mutation, Resource version, ObjectNode object, Map<String, Object> variables, Budget budget) {
+    var shape = objects.target(version, object).<Shape>map(Target::shape).orElse(AnyShape.ANY);
     var patched = mutation.apply(object, shape, variables, budget);
     if (!Stream.of("apiVersion", "kind").allMatch(field -> patched.path(field).equals(object.path(field)))) {
       throw new BadExpression("a mutation may not change apiVersion or kind");
     }
     try {
-      var read = objects.read(form, patched.deepCopy());
+      var read = objects.read(version, patched.deepCopy());
       if (!read.problems().isEmpty()) {
         throw new BadExpression("strict decoding error: " + String.join(", ", read.problems()));
       }

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.admission.policy;
 
+import dev.keelson.orchestrator.admission.match.AdmissionEnvironments;
 import dev.keelson.orchestrator.admission.match.MatchConditions;
 import dev.keelson.orchestrator.admission.match.MatchScope;
-import dev.keelson.orchestrator.admission.match.Vocabulary;
 import dev.keelson.orchestrator.cel.Expression;
 import dev.keelson.orchestrator.types.admissionregistration.v1.FailurePolicyType;
 import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingAdmissionPolicy;
@@ -30,7 +30,7 @@ record MutatingPolicy(
     var spec = policy.spec();
     var variables = new LinkedHashMap<String, Expression>();
     spec.variables().forEach(variable -> variables.put(variable.name(),
-        Vocabulary.mutations().compileStored(variable.expression())));
+        AdmissionEnvironments.mutations().compileStored(variable.expression())));
     return new MutatingPolicy(policy.name(), spec.paramKind(),
         MatchScope.ofResources(spec.matchConstraints()), MatchConditions.of(spec.matchConditions()),
         variables, spec.mutations().stream().map(CompiledMutation::of).toList(),

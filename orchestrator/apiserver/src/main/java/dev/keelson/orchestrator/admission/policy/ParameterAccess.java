@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.admission.policy;
 
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Lookup;
-import dev.keelson.orchestrator.admission.Permission;
+import dev.keelson.orchestrator.admission.PermissionCheck;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.status.FieldError;
@@ -17,7 +17,7 @@ import java.util.List;
  * Requires the author of a policy or binding to be allowed to read its parameters, which messages and mutations can
  * reveal. As in Kubernetes, this cannot be disabled, and a refusal has the form of a validation error.
  */
-public record ParameterAccess(Lookup lookup, Permission permission) implements Checker {
+public record ParameterAccess(Lookup lookup, PermissionCheck permission) implements Checker {
   private static final String GROUP = "admissionregistration.k8s.io";
   /** A policy or a kind that does not exist yet may turn out to be for any resource. */
   private static final String ANY = "*";

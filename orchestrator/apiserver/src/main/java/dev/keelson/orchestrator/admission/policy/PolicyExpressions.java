@@ -1,10 +1,10 @@
 package dev.keelson.orchestrator.admission.policy;
 
+import dev.keelson.orchestrator.admission.match.AdmissionEnvironments;
 import dev.keelson.orchestrator.admission.match.ExpressionCheck;
-import dev.keelson.orchestrator.admission.match.Vocabulary;
 import dev.keelson.orchestrator.cel.BadExpression;
-import dev.keelson.orchestrator.cel.Language;
-import dev.keelson.orchestrator.cel.type.Declared;
+import dev.keelson.orchestrator.cel.CelEnvironment;
+import dev.keelson.orchestrator.cel.type.DeclType;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.types.admissionregistration.v1.AuditAnnotation;
@@ -39,11 +39,11 @@ public final class PolicyExpressions {
     return expressions.errors;
   }
 
-  public static List<FieldError> ofMutating(
+  public static List<FieldError> mutatingErrors(
       MutatingAdmissionPolicy policy, MutatingAdmissionPolicy old, Release release) {
     var expressions = new PolicyExpressions();
     if (!policy.spec().equals(old.spec())) {
-      expressions.mutations(policy.spec(), ExpressionCheck.language(old, release));
+      expressions.mutations(policy.spec(), ExpressionCheck.environment(old, release));
     }
     return expressions.errors;
   }
@@ -54,7 +54,7 @@ public final class PolicyExpressions {
           "validations or auditAnnotations must contain at least one item"));
     }
     var language = variables(spec.variables(),
-        conditions(spec.matchConditions(), spec.paramKind(), ExpressionCheck.language(old, release)));
+        conditions(spec.matchConditions(), spec.paramKind(), ExpressionCheck.environment(old, release)));
     check("validations", spec.validations().stream().map(Validation::expression), "expression", "bool", language);
     check("validations", spec.validations().stream().map(Validation::messageExpression), "messageExpression", "string",
         language);
@@ -64,7 +64,7 @@ public final class PolicyExpressions {
   }
 
   /** Checks only new value expressions, because earlier versions of Keelson stored them unchecked. */
-  private void auditValues(List<AuditAnnotation> annotations, Language language, List<String> stored) {
+  private void auditValues(List<AuditAnnotation> annotations, CelEnvironment language, List<String> stored) {
     for (int i = 0; i < annotations.size(); i++) {
       var path = "spec.auditAnnotations[" + i + "].valueExpression";
       var expression = annotations.get(i).valueExpression();
@@ -74,20 +74,20 @@ public final class PolicyExpressions {
     }
   }
 
-  private static Optional<FieldError> auditValue(String path, String expression, Language language) {
+  private static Optional<FieldError> auditValue(String path, String expression, CelEnvironment language) {
     if (expression.isBlank()) {
       return Optional.of(FieldError.required(path, "valueExpression is not specified"));
     }
     try {
-      var type = language.examine(expression).type();
+      var type = language.typeCheck(expression).type();
       return List.of("string", "null_type", "dyn").contains(type) ? Optional.empty() : Optional.of(
           FieldError.invalid(path, expression, "must evaluate to one of [string null_type] but got " + type));
-    } catch (BadExpression wrong) {
-      return Optional.of(ExpressionCheck.invalid(path, expression, wrong));
+    } catch (BadExpression e) {
+      return Optional.of(ExpressionCheck.invalid(path, expression, e));
     }
   }
 
-  private void mutations(MutatingAdmissionPolicySpec spec, Language strict) {
+  private void mutations(MutatingAdmissionPolicySpec spec, CelEnvironment strict) {
     var language = variables(spec.variables(),
         conditions(spec.matchConditions(), spec.paramKind(), strict).withMutations());
     for (int i = 0; i < spec.mutations().size(); i++) {
@@ -103,27 +103,28 @@ public final class PolicyExpressions {
   }
 
   /** Checks the match conditions, and returns their CEL environment. */
-  private Language conditions(List<MatchCondition> conditions, ParamKind parameters, Language strict) {
-    var language = parameters.isPresent() ? strict.with(Map.of(Vocabulary.PARAMETERS, Declared.ANY)) : strict;
+  private CelEnvironment conditions(List<MatchCondition> conditions, ParamKind parameters, CelEnvironment strict) {
+    var language = parameters.isPresent() ? strict.with(Map.of(AdmissionEnvironments.PARAMETERS, DeclType.ANY))
+        : strict;
     check("matchConditions", conditions.stream().map(MatchCondition::expression), "expression", "bool", language);
     return language;
   }
 
   /** Checks the variables, and returns the CEL environment that declares them. */
-  private Language variables(List<Variable> declared, Language language) {
+  private CelEnvironment variables(List<Variable> declared, CelEnvironment language) {
     var variables = new Variables(language);
     for (int i = 0; i < declared.size(); i++) {
       var variable = declared.get(i);
       try {
         variables.add(variable);
-      } catch (BadExpression wrong) {
-        errors.add(ExpressionCheck.invalid("spec.variables[" + i + "].expression", variable.expression(), wrong));
+      } catch (BadExpression e) {
+        errors.add(ExpressionCheck.invalid("spec.variables[" + i + "].expression", variable.expression(), e));
       }
     }
     return variables.language();
   }
 
-  private void check(String list, Stream<String> expressions, String field, String type, Language language) {
+  private void check(String list, Stream<String> expressions, String field, String type, CelEnvironment language) {
     errors.addAll(ExpressionCheck.errors("spec." + list, expressions.toList(), field, type, language));
   }
 }

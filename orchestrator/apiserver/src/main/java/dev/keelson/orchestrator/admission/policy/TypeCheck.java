@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.admission.policy;
 
-import dev.keelson.orchestrator.admission.match.Vocabulary;
+import dev.keelson.orchestrator.admission.match.AdmissionEnvironments;
 import dev.keelson.orchestrator.cel.BadExpression;
-import dev.keelson.orchestrator.cel.Language;
+import dev.keelson.orchestrator.cel.CelEnvironment;
 import dev.keelson.orchestrator.cel.type.ShapeTypes;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Registry;
@@ -38,7 +38,7 @@ public final class TypeCheck {
   public List<ExpressionWarning> warnings(ValidatingAdmissionPolicy policy) {
     var spec = policy.spec();
     var warnings = new ArrayList<ExpressionWarning>();
-    var languages = new LinkedHashMap<String, Language>();
+    var languages = new LinkedHashMap<String, CelEnvironment>();
     kinds(spec.matchConstraints().resourceRules()).forEach(resource ->
         languages.put(resource.version().group() + "/" + resource.version().version() + ", Kind=" + resource.kind(),
             language(spec, resource)));
@@ -51,19 +51,20 @@ public final class TypeCheck {
     return warnings;
   }
 
-  private static Optional<ExpressionWarning> warning(String path, String expression, Map<String, Language> languages) {
+  private static Optional<ExpressionWarning> warning(String path, String expression,
+      Map<String, CelEnvironment> languages) {
     var text = expression.isEmpty() ? "" : languages.entrySet().stream()
-        .flatMap(each -> complaint(each.getKey(), each.getValue(), expression)).collect(Collectors.joining("\n"));
+        .flatMap(each -> typeError(each.getKey(), each.getValue(), expression)).collect(Collectors.joining("\n"));
     return text.isEmpty()
         ? Optional.empty() : Optional.of(ExpressionWarning.empty().setFieldRef(path).setWarning(text));
   }
 
-  private static Stream<String> complaint(String kind, Language language, String expression) {
+  private static Stream<String> typeError(String kind, CelEnvironment language, String expression) {
     try {
-      var _ = language.examine(expression);
+      var _ = language.typeCheck(expression);
       return Stream.of();
-    } catch (BadExpression wrong) {
-      return Stream.of(kind + ": " + wrong.text() + "\n");
+    } catch (BadExpression e) {
+      return Stream.of(kind + ": " + e.text() + "\n");
     }
   }
 
@@ -82,14 +83,14 @@ public final class TypeCheck {
     return names.stream().anyMatch(name -> name.contains("*")) ? Stream.of() : names.stream();
   }
 
-  private Language language(ValidatingAdmissionPolicySpec spec, Resource resource) {
+  private CelEnvironment language(ValidatingAdmissionPolicySpec spec, Resource resource) {
     var types = new ShapeTypes();
     var object = types.of(resource.kind(), resource.shape());
-    var language = Vocabulary.strict().with(Map.of("object", object, "oldObject", object));
+    var language = AdmissionEnvironments.strict().with(Map.of("object", object, "oldObject", object));
     var kind = spec.paramKind();
     if (kind.isPresent()) {
       var parameters = registry.get().findKind(GroupVersion.of(kind.apiVersion()), kind.kind());
-      language = parameters.isEmpty() ? language : language.with(Map.of(Vocabulary.PARAMETERS,
+      language = parameters.isEmpty() ? language : language.with(Map.of(AdmissionEnvironments.PARAMETERS,
           types.of(parameters.get().kind() + "Parameters", parameters.get().shape())));
     }
     var variables = new Variables(language);

@@ -1,8 +1,8 @@
 /**
  * Policies that users write as expressions (ValidatingAdmissionPolicy and MutatingAdmissionPolicy).
  *
- * <p>Start at {@link dev.keelson.orchestrator.admission.policy.Policies} and {@code MutatingPolicies}. Watches keep the
- * compiled policies in concurrent maps, and request threads evaluate them.
+ * <p>Start at {@link dev.keelson.orchestrator.admission.policy.ValidatingPolicies} and {@code MutatingPolicies}.
+ * Watches keep the compiled policies in concurrent maps, and request threads evaluate them.
  *
  * <p>Must not know: HTTP, storage.
  */

@@ -12,7 +12,7 @@ record Charge(Review review, Amounts usage) {
    * Returns a copy of the quota with the usage added, or the quota itself if it limits none of these resources. Rejects
    * the write if it would exceed the quota.
    */
-  ResourceQuota to(ResourceQuota quota) {
+  ResourceQuota applyTo(ResourceQuota quota) {
     var hard = Amounts.of(quota.status().hard());
     var used = Amounts.of(quota.status().used());
     var requested = usage.only(hard.names());

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.admission.quota;
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Operation;
-import dev.keelson.orchestrator.admission.Permission;
+import dev.keelson.orchestrator.admission.PermissionCheck;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.PodClaims;
@@ -31,12 +31,12 @@ import java.util.TreeSet;
 public final class ResourceQuotas implements Checker {
   private static final String QUOTAS = "resourcequotas";
   /** Events are not counted, because they are created and expire automatically. */
-  private static final Set<String> FREE = Set.of("events", "events.events.k8s.io");
+  private static final Set<String> UNCOUNTED = Set.of("events", "events.events.k8s.io");
 
   private final Lookup lookup;
-  private final Permission permission;
+  private final PermissionCheck permission;
 
-  public ResourceQuotas(Lookup lookup, Permission permission) {
+  public ResourceQuotas(Lookup lookup, PermissionCheck permission) {
     this.lookup = lookup;
     this.permission = permission;
   }
@@ -50,11 +50,11 @@ public final class ResourceQuotas implements Checker {
   private Optional<Meter> meter(Review review) {
     var resource = review.subject().resource();
     var qualified = resource.qualified();
-    boolean counted = resource.namespaced() && resource.isStored() && !FREE.contains(qualified);
+    boolean counted = resource.namespaced() && resource.isStored() && !UNCOUNTED.contains(qualified);
     if (!counted) {
       return Optional.empty();
     }
-    var devices = new DeviceClaimLookup(this::deviceClass, claim -> servedPod(review, claim));
+    var devices = new DeviceClaimLookup(this::deviceClass, claim -> ownerPod(review, claim));
     return Optional.of(Meter.of(qualified, Instant.MIN, devices));
   }
 
@@ -67,9 +67,9 @@ public final class ResourceQuotas implements Checker {
    * Returns the pod that owns a claim. Its status does not list a new claim yet, so the owner is only trusted if the
    * user may patch that status.
    */
-  private Optional<Pod> servedPod(Review review, ResourceClaim claim) {
+  private Optional<Pod> ownerPod(Review review, ResourceClaim claim) {
     var namespace = review.subject().namespace();
-    return DeviceClaimLookup.owner(claim, name -> lookup.sureView(Pod.TYPE, namespace, name))
+    return DeviceClaimLookup.owner(claim, name -> lookup.viewOrRead(Pod.TYPE, namespace, name))
         .filter(pod -> permission.allows(review.user(), "patch", "", "pods/status", namespace, pod.name()));
   }
 
@@ -86,15 +86,15 @@ public final class ResourceQuotas implements Checker {
   private void check(Review review, Meter meter, ApiObject object) {
     var charges = new LinkedHashMap<String, Charge>();
     for (var quota : lookup.list(ResourceQuota.TYPE, review.subject().namespace())) {
-      if (concerns(meter, quota, object)) {
+      if (applies(meter, quota, object)) {
         var charge = charge(review, meter, quota, object);
-        charge.to(quota);
+        charge.applyTo(quota);
         charges.put(quota.name(), charge);
       }
     }
     charges.values().removeIf(charge -> charge.usage().isEmpty());
     if (!review.dryRun() && !charges.isEmpty() && !isOutdated(review)) {
-      charges.forEach((name, charge) -> settle(review, name, charge));
+      charges.forEach((name, charge) -> storeCharge(review, name, charge));
     }
   }
 
@@ -107,14 +107,14 @@ public final class ResourceQuotas implements Checker {
             .filter(stored -> !stored.equals(old.metadata().resourceVersion()))).isPresent();
   }
 
-  private static boolean concerns(Meter meter, ResourceQuota quota, ApiObject object) {
+  private static boolean applies(Meter meter, ResourceQuota quota, ApiObject object) {
     return !meter.covered(hard(quota).names()).isEmpty()
-        && Scope.of(quota).stream().allMatch(scope -> meter.isWithin(scope, object));
+        && Scope.of(quota).stream().allMatch(scope -> meter.matchesScope(scope, object));
   }
 
   private static Charge charge(Review review, Meter meter, ResourceQuota quota, ApiObject object) {
     var covered = meter.covered(hard(quota).names());
-    meter.missing(covered, object).ifPresent(missing -> {
+    meter.constraintError(covered, object).ifPresent(missing -> {
       throw review.forbidden("failed quota: " + quota.name() + ": " + missing);
     });
     var used = Amounts.of(quota.status().used());
@@ -129,7 +129,7 @@ public final class ResourceQuotas implements Checker {
     if (!negative.isEmpty()) {
       throw review.forbidden("quota usage is negative for resource(s): " + String.join(",", negative.names()));
     }
-    return new Charge(review, more(review, meter, quota, usage).filter(entry ->
+    return new Charge(review, increase(review, meter, quota, usage).filter(entry ->
         entry.getValue().amount().signum() > 0));
   }
 
@@ -144,17 +144,18 @@ public final class ResourceQuotas implements Checker {
   }
 
   /** An update is charged for what it uses beyond what was charged before. */
-  private static Amounts more(Review review, Meter meter, ResourceQuota quota, Amounts usage) {
+  private static Amounts increase(Review review, Meter meter, ResourceQuota quota, Amounts usage) {
     if (review.operation() != Operation.UPDATE) {
       return usage;
     }
-    return review.old().map(ApiObject::of).filter(old -> concerns(meter, quota, old)).map(meter::usage)
+    return review.old().map(ApiObject::of).filter(old -> applies(meter, quota, old)).map(meter::usage)
         .map(usage::excess).orElse(usage);
   }
 
-  private void settle(Review review, String name, Charge charge) {
+  private void storeCharge(Review review, String name, Charge charge) {
     try {
-      lookup.change("", QUOTAS, review.subject().namespace(), name, quota -> charge.to(ResourceQuota.of(quota)).tree());
+      lookup.updateStatus("", QUOTAS, review.subject().namespace(), name,
+          quota -> charge.applyTo(ResourceQuota.of(quota)).tree());
     } catch (Refusal refusal) {
       // A quota that was deleted meanwhile limits nothing.
       if (refusal.reason() != Reason.NOT_FOUND) {

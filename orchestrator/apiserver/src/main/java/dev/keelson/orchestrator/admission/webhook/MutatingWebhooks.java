@@ -7,12 +7,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.admission.match.ConvertedReview;
-import dev.keelson.orchestrator.admission.webhook.Webhooks.Interested;
+import dev.keelson.orchestrator.admission.webhook.Webhooks.Match;
 import dev.keelson.orchestrator.patch.JsonPatch;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.value.Trees;
-import dev.keelson.orchestrator.webhook.Caller;
+import dev.keelson.orchestrator.webhook.WebhookCaller;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +27,12 @@ public final class MutatingWebhooks implements Mutator {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Webhooks webhooks;
-  private final Caller caller;
+  private final WebhookCaller caller;
   private final BiFunction<Resource, ObjectNode, ObjectNode> reader;
 
   /** @param reader decodes and defaults a patched object as if a client had sent it */
-  public MutatingWebhooks(Webhooks webhooks, Caller caller, BiFunction<Resource, ObjectNode, ObjectNode> reader) {
+  public MutatingWebhooks(Webhooks webhooks, WebhookCaller caller,
+      BiFunction<Resource, ObjectNode, ObjectNode> reader) {
     this.webhooks = webhooks;
     this.caller = caller;
     this.reader = reader;
@@ -49,9 +50,9 @@ public final class MutatingWebhooks implements Mutator {
     int index = -1;
     for (var webhook : webhooks.all(review)) {
       index++;
-      var interested = webhooks.interest(webhook, review);
-      if (interested.isPresent()) {
-        changes += ask(interested.get(), review, new WebhookCall(webhook, 0, index)) ? 1 : 0;
+      var match = webhooks.match(webhook, review);
+      if (match.isPresent()) {
+        changes += callAndAudit(match.get(), review, new WebhookCall(webhook, 0, index)) ? 1 : 0;
         if (webhook.isReinvoked()) {
           invoked.add(new Invoked(webhook, index, changes));
         }
@@ -70,40 +71,40 @@ public final class MutatingWebhooks implements Mutator {
     int changes = changesBefore;
     for (var each : invoked) {
       if (each.changes() < changes) {
-        var interested = webhooks.interest(each.webhook(), review);
+        var match = webhooks.match(each.webhook(), review);
         var call = new WebhookCall(each.webhook(), 1, each.index());
-        changes += interested.isPresent() && ask(interested.get(), review, call) ? 1 : 0;
+        changes += match.isPresent() && callAndAudit(match.get(), review, call) ? 1 : 0;
       }
     }
   }
 
   /** Returns whether the webhook changed the object. */
-  private boolean ask(Interested interested, Review review, WebhookCall call) {
+  private boolean callAndAudit(Match match, Review review, WebhookCall call) {
     boolean changed = false;
     try {
-      changed = apply(interested, review, call);
+      changed = apply(match, review, call);
       return changed;
     } finally {
       call.auditMutation(changed);
     }
   }
 
-  private boolean apply(Interested interested, Review review, WebhookCall call) {
-    var webhook = interested.webhook();
-    var seen = ConvertedReview.as(interested.form(), review, webhooks.forms());
-    var answer = webhook.ask(seen, caller);
-    if (answer.isEmpty()) {
+  private boolean apply(Match match, Review review, WebhookCall call) {
+    var webhook = match.webhook();
+    var versioned = ConvertedReview.toVersion(match.form(), review, webhooks.converter());
+    var reply = webhook.invoke(versioned, caller);
+    if (reply.isEmpty()) {
       call.auditFailedOpen("mutation");
     }
-    var patch = answer.map(response -> response.path("patch")).filter(JsonNode::isTextual);
+    var patch = reply.map(response -> response.path("patch")).filter(JsonNode::isTextual);
     if (patch.isEmpty() || review.object().isEmpty()) {
       return false;
     }
     var object = review.object().get();
     var operations = parsed(webhook, patch.get());
     call.auditPatch(operations);
-    var read = reader.apply(interested.form(), JsonPatch.apply(seen.object().orElseThrow(), operations));
-    var patched = ConvertedReview.converted(read, interested.form(), review.subject().resource(), webhooks.forms());
+    var read = reader.apply(match.form(), JsonPatch.apply(versioned.object().orElseThrow(), operations));
+    var patched = ConvertedReview.converted(read, match.form(), review.subject().resource(), webhooks.converter());
     if (Trees.same(object, patched)) {
       return false;
     }
@@ -115,10 +116,10 @@ public final class MutatingWebhooks implements Mutator {
   private static JsonNode parsed(Webhook webhook, JsonNode patch) {
     try {
       return JSON.readTree(patch.binaryValue());
-    } catch (JsonProcessingException wrong) {
+    } catch (JsonProcessingException e) {
       throw Refusals.internal("webhook \"" + webhook.name() + "\" returned a patch that is not valid JSON: "
-          + wrong.getOriginalMessage());
-    } catch (IOException wrong) {
+          + e.getOriginalMessage());
+    } catch (IOException e) {
       throw Refusals.internal("webhook \"" + webhook.name() + "\" returned a patch that is not valid base64");
     }
   }

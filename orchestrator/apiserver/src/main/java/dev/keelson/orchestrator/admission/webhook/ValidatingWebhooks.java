@@ -3,14 +3,14 @@ package dev.keelson.orchestrator.admission.webhook;
 import dev.keelson.orchestrator.admission.Checker;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.admission.match.ConvertedReview;
-import dev.keelson.orchestrator.webhook.Caller;
+import dev.keelson.orchestrator.webhook.WebhookCaller;
 
 /** Calls the validating webhooks one after another, on the request's thread. */
 public final class ValidatingWebhooks implements Checker {
   private final Webhooks webhooks;
-  private final Caller caller;
+  private final WebhookCaller caller;
 
-  public ValidatingWebhooks(Webhooks webhooks, Caller caller) {
+  public ValidatingWebhooks(Webhooks webhooks, WebhookCaller caller) {
     this.webhooks = webhooks;
     this.caller = caller;
   }
@@ -19,10 +19,11 @@ public final class ValidatingWebhooks implements Checker {
   public void check(Review review) {
     int index = 0;
     for (var webhook : webhooks.all(review)) {
-      var interested = webhooks.interest(webhook, review);
-      if (interested.isPresent()) {
+      var match = webhooks.match(webhook, review);
+      if (match.isPresent()) {
         var call = new WebhookCall(webhook, 0, index++);
-        if (webhook.ask(ConvertedReview.as(interested.get().form(), review, webhooks.forms()), caller).isEmpty()) {
+        if (webhook.invoke(ConvertedReview.toVersion(match.get().form(), review, webhooks.converter()), caller)
+            .isEmpty()) {
           call.auditFailedOpen("validating");
         }
       }

@@ -9,7 +9,7 @@ import dev.keelson.orchestrator.admission.match.MatchConditions;
 import dev.keelson.orchestrator.admission.match.MatchScope;
 import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.authz.Authorizer;
-import dev.keelson.orchestrator.call.Waits;
+import dev.keelson.orchestrator.call.WaitTimer;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.Reason;
@@ -21,8 +21,8 @@ import dev.keelson.orchestrator.types.admissionregistration.v1.FailurePolicyType
 import dev.keelson.orchestrator.types.admissionregistration.v1.MutatingWebhook;
 import dev.keelson.orchestrator.types.admissionregistration.v1.ReinvocationPolicyType;
 import dev.keelson.orchestrator.types.admissionregistration.v1.SideEffectClass;
-import dev.keelson.orchestrator.webhook.Caller;
-import dev.keelson.orchestrator.webhook.Caller.CallFailed;
+import dev.keelson.orchestrator.webhook.WebhookCaller;
+import dev.keelson.orchestrator.webhook.WebhookCaller.CallFailed;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 record Webhook(
     String configuration, MutatingWebhook definition, MatchScope interest, Optional<MatchConditions> conditions,
     Supplier<String> ids, FailedCalls failures) {
-  private static final int SECONDS = 10;
+  private static final int DEFAULT_TIMEOUT_SECONDS = 10;
 
   static Webhook of(String configuration, MutatingWebhook definition, Supplier<String> ids, InstantSource clock) {
     var conditions = definition.matchConditions();
@@ -56,21 +56,21 @@ record Webhook(
     return definition.reinvocationPolicy() == ReinvocationPolicyType.IF_NEEDED;
   }
 
-  private boolean isStrict() {
+  private boolean failsClosed() {
     return definition.failurePolicy() != FailurePolicyType.IGNORE;
   }
 
   /** Returns the resource version in which to send the write; empty if the webhook does not apply. */
-  Optional<Resource> form(Review review, Lookup lookup, Authorizer authorizer) {
-    return interest.of(review, lookup)
-        .filter(form -> matchesConditions(ConvertedReview.as(form, review, lookup.forms()), authorizer));
+  Optional<Resource> matchedVersion(Review review, Lookup lookup, Authorizer authorizer) {
+    return interest.matchVersion(review, lookup)
+        .filter(form -> matchesConditions(ConvertedReview.toVersion(form, review, lookup.converter()), authorizer));
   }
 
   private boolean matchesConditions(Review review, Authorizer authorizer) {
     try {
-      return conditions.isEmpty() || conditions.get().hold(EvaluationContext.of(review, authorizer));
+      return conditions.isEmpty() || conditions.get().allTrue(EvaluationContext.of(review, authorizer));
     } catch (BadExpression failed) {
-      if (isStrict()) {
+      if (failsClosed()) {
         throw review.forbidden("failed to evaluate match conditions of webhook \"" + name() + "\": " + failed.text());
       }
       return false;
@@ -83,15 +83,15 @@ record Webhook(
    * @return empty if the call failed and the failure policy is Ignore
    * @throws Refusal if the webhook denies the write, or the call failed and the failure policy is Fail
    */
-  Optional<JsonNode> ask(Review review, Caller caller) {
+  Optional<JsonNode> invoke(Review review, WebhookCaller caller) {
     var effects = definition.sideEffects();
     if (review.dryRun() && effects != SideEffectClass.NONE && effects != SideEffectClass.NONE_ON_DRY_RUN) {
       throw Refusals.badRequest("admission webhook \"" + name() + "\" does not support dry run");
     }
     var admissionReview = admissionReview(review);
-    Waits.begin();
+    WaitTimer.begin();
     try {
-      var limit = Duration.ofSeconds(definition.timeoutSeconds().orElse(SECONDS));
+      var limit = Duration.ofSeconds(definition.timeoutSeconds().orElse(DEFAULT_TIMEOUT_SECONDS));
       // No codec has checked the types in the response, so it is read as a tree.
       var response = caller.call(definition.clientConfig(), admissionReview.json(), limit).path("response");
       var uid = admissionReview.request().uid();
@@ -108,12 +108,12 @@ record Webhook(
       return Optional.of(response);
     } catch (CallFailed failed) {
       failures.add(String.valueOf(failed.getMessage()));
-      if (isStrict()) {
+      if (failsClosed()) {
         throw Refusals.internal("failed calling webhook \"" + name() + "\": " + failed.getMessage());
       }
       return Optional.empty();
     } finally {
-      Waits.end();
+      WaitTimer.end();
     }
   }
 

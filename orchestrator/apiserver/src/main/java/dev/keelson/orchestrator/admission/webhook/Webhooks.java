@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.admission.webhook;
 
-import dev.keelson.orchestrator.admission.Forms;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Review;
+import dev.keelson.orchestrator.admission.VersionConverter;
 import dev.keelson.orchestrator.admission.match.ExemptWrites;
 import dev.keelson.orchestrator.authz.Authorizer;
 import dev.keelson.orchestrator.resource.Resource;
@@ -55,7 +55,7 @@ public final class Webhooks {
   }
 
   /** A matching webhook, with the version in which to send it the write. */
-  record Interested(Webhook webhook, Resource form) {}
+  record Match(Webhook webhook, Resource form) {}
 
   /** Returns all webhooks, matching or not, or none if the write is exempt. */
   List<Webhook> all(Review review) {
@@ -64,11 +64,11 @@ public final class Webhooks {
   }
 
   /** Matches a webhook against the current state of the write; empty if it does not apply. */
-  Optional<Interested> interest(Webhook webhook, Review review) {
-    return webhook.form(review, lookup, authorizer).map(form -> new Interested(webhook, form));
+  Optional<Match> match(Webhook webhook, Review review) {
+    return webhook.matchedVersion(review, lookup, authorizer).map(form -> new Match(webhook, form));
   }
 
-  Forms forms() {
-    return lookup.forms();
+  VersionConverter converter() {
+    return lookup.converter();
   }
 }

@@ -20,8 +20,8 @@ public final class FieldSet {
    * @param member whether the element itself is in the set
    */
   public record Entry(PathElement element, boolean member, FieldSet below) {
-    public Entry with(boolean nowMember, FieldSet nowBelow) {
-      return new Entry(element, nowMember, nowBelow);
+    public Entry with(boolean newMember, FieldSet newBelow) {
+      return new Entry(element, newMember, newBelow);
     }
 
     public boolean isEmpty() {
@@ -161,7 +161,7 @@ public final class FieldSet {
   }
 
   /** Merges the two sorted lists in one pass. An element that one side lacks counts as empty there. */
-  private FieldSet combined(FieldSet other, BinaryOperator<Entry> how) {
+  private FieldSet combined(FieldSet other, BinaryOperator<Entry> combiner) {
     var result = new ArrayList<Entry>(Math.max(entries.size(), other.entries.size()));
     var i = 0;
     var j = 0;
@@ -170,7 +170,7 @@ public final class FieldSet {
       var element = order <= 0 ? entries.get(i).element() : other.entries.get(j).element();
       var left = order <= 0 ? entries.get(i++) : new Entry(element, false, EMPTY);
       var right = order >= 0 ? other.entries.get(j++) : new Entry(element, false, EMPTY);
-      var entry = how.apply(left, right);
+      var entry = combiner.apply(left, right);
       if (!entry.isEmpty()) {
         result.add(entry);
       }

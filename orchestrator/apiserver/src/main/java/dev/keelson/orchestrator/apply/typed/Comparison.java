@@ -19,7 +19,7 @@ import java.util.Map;
  * as a difference, besides its content.
  */
 public final class Comparison {
-  private static final JsonNode NOTHING = MissingNode.getInstance();
+  private static final JsonNode MISSING = MissingNode.getInstance();
 
   private final ArrayList<Entry> written = new ArrayList<>(0);
   private final ArrayList<Entry> removed = new ArrayList<>(0);
@@ -28,7 +28,7 @@ public final class Comparison {
 
   public static Changes of(JsonNode old, JsonNode object, Shape shape) {
     var all = new Comparison();
-    all.inside(old, object, FieldType.of(shape));
+    all.compareChildren(old, object, FieldType.of(shape));
     return all.changes();
   }
 
@@ -37,69 +37,71 @@ public final class Comparison {
   }
 
   /** Compares the items or members of two non-atomic values. */
-  private void inside(JsonNode old, JsonNode now, FieldType type) {
-    if (type.isList(old, now)) {
-      items(old, now, type);
+  private void compareChildren(JsonNode old, JsonNode updated, FieldType type) {
+    if (type.isList(old, updated)) {
+      items(old, updated, type);
     } else {
-      members(old, now, type);
+      members(old, updated, type);
     }
   }
 
-  private void members(JsonNode old, JsonNode now, FieldType type) {
+  private void members(JsonNode old, JsonNode updated, FieldType type) {
     for (var member : old.properties()) {
-      if (isPlainlyEqual(member.getValue(), now.path(member.getKey()))) {
+      if (isPlainlyEqual(member.getValue(), updated.path(member.getKey()))) {
         continue;
       }
       var inner = type.member(member.getKey());
-      at(new PathElement.Name(member.getKey()), member.getValue(), in(now, member.getKey(), inner), inner);
+      compareElement(new PathElement.Name(member.getKey()), member.getValue(),
+          memberOrZero(updated, member.getKey(), inner), inner);
     }
-    for (var member : now.properties()) {
+    for (var member : updated.properties()) {
       if (!old.has(member.getKey())) {
         var inner = type.member(member.getKey());
-        at(new PathElement.Name(member.getKey()), in(old, member.getKey(), inner), member.getValue(), inner);
+        compareElement(new PathElement.Name(member.getKey()), memberOrZero(old, member.getKey(), inner),
+            member.getValue(), inner);
       }
     }
   }
 
   /** A shallow check: a deep one would compare each subtree again at every level. */
-  private static boolean isPlainlyEqual(JsonNode old, JsonNode now) {
-    return Trees.isShared(old, now) || (old.isValueNode() && old.equals(now));
+  private static boolean isPlainlyEqual(JsonNode old, JsonNode updated) {
+    return Trees.isShared(old, updated) || (old.isValueNode() && old.equals(updated));
   }
 
   /** Returns a member of an object, or the zero value that Go would have written for it. */
-  private static JsonNode in(JsonNode object, String name, FieldType type) {
-    return object.isObject() ? type.filled(object.path(name)) : NOTHING;
+  private static JsonNode memberOrZero(JsonNode object, String name, FieldType type) {
+    return object.isObject() ? type.orZero(object.path(name)) : MISSING;
   }
 
-  private void at(PathElement element, JsonNode old, JsonNode now, FieldType type) {
-    if (type.shape() instanceof AnyShape && !type.atomic() && old.isObject() != now.isObject()
-        && !type.isMap(old, now)) {
+  private void compareElement(PathElement element, JsonNode old, JsonNode updated, FieldType type) {
+    if (type.shape() instanceof AnyShape && !type.atomic() && old.isObject() != updated.isObject()
+        && !type.isMap(old, updated)) {
       // An object replaces another type, or the reverse, so its members are added or removed as well.
       var inner = new Comparison();
-      inner.members(old, now, type);
+      inner.members(old, updated, type);
       add(written, element, true, FieldSet.of(inner.written));
       add(removed, element, false, FieldSet.of(inner.removed));
       return;
     }
-    if (isLeaf(old, now, type)) {
-      leaf(element, old, now);
+    if (isLeaf(old, updated, type)) {
+      leaf(element, old, updated);
       return;
     }
     var inner = new Comparison();
-    inner.inside(old, now, type);
+    inner.compareChildren(old, updated, type);
     add(written, element, old.isMissingNode(), FieldSet.of(inner.written));
-    add(removed, element, now.isMissingNode(), FieldSet.of(inner.removed));
+    add(removed, element, updated.isMissingNode(), FieldSet.of(inner.removed));
   }
 
   /** Empty values are leaves, so that null and {} are different. */
-  private static boolean isLeaf(JsonNode old, JsonNode now, FieldType type) {
-    return (old.isEmpty() && now.isEmpty()) || !(type.isMap(old, now) || type.isList(old, now));
+  private static boolean isLeaf(JsonNode old, JsonNode updated, FieldType type) {
+    return (old.isEmpty() && updated.isEmpty()) || !(type.isMap(old, updated) || type.isList(old, updated));
   }
 
-  private void leaf(PathElement element, JsonNode old, JsonNode now) {
-    if (now.isMissingNode()) {
+  private void leaf(PathElement element, JsonNode old, JsonNode updated) {
+    if (updated.isMissingNode()) {
       add(removed, element, true, FieldSet.EMPTY);
-    } else if (old.isMissingNode() || !Trees.same(old, now)) {
+    } else if (old.isMissingNode() || !Trees.same(old, updated)) {
       add(written, element, true, FieldSet.EMPTY);
     }
   }
@@ -110,9 +112,9 @@ public final class Comparison {
     }
   }
 
-  private void items(JsonNode old, JsonNode now, FieldType type) {
+  private void items(JsonNode old, JsonNode updated, FieldType type) {
     var before = byElement(old, type);
-    var after = byElement(now, type);
+    var after = byElement(updated, type);
     before.forEach((element, items) -> item(element, items, after.getOrDefault(element, List.of()), type.item()));
     after.forEach((element, items) -> {
       if (!before.containsKey(element)) {
@@ -131,29 +133,30 @@ public final class Comparison {
   }
 
   /** Items of the same key are compared, and owned, as one value. */
-  private void item(PathElement element, List<JsonNode> old, List<JsonNode> now, FieldType type) {
-    if (old.size() <= 1 && now.size() <= 1) {
-      at(element, first(old), first(now), type);
-    } else if (old.size() > 1 && now.size() > 1) {
-      if (!same(old, now)) {
+  private void item(PathElement element, List<JsonNode> old, List<JsonNode> updated, FieldType type) {
+    if (old.size() <= 1 && updated.size() <= 1) {
+      compareElement(element, first(old), first(updated), type);
+    } else if (old.size() > 1 && updated.size() > 1) {
+      if (!same(old, updated)) {
         add(written, element, true, FieldSet.EMPTY);
       }
     } else {
       var inner = new Comparison();
       if (!type.atomic()) {
-        inner.inside(old.size() > 1 ? NOTHING : first(old), now.size() > 1 ? NOTHING : first(now), type);
+        inner.compareChildren(old.size() > 1 ? MISSING : first(old), updated.size() > 1 ? MISSING : first(updated),
+            type);
       }
-      add(written, element, !now.isEmpty(), FieldSet.of(inner.written));
+      add(written, element, !updated.isEmpty(), FieldSet.of(inner.written));
       add(removed, element, !old.isEmpty(), FieldSet.of(inner.removed));
     }
   }
 
-  private static boolean same(List<JsonNode> old, List<JsonNode> now) {
-    if (old.size() != now.size()) {
+  private static boolean same(List<JsonNode> old, List<JsonNode> updated) {
+    if (old.size() != updated.size()) {
       return false;
     }
     for (var i = 0; i < old.size(); i++) {
-      if (!Trees.same(old.get(i), now.get(i))) {
+      if (!Trees.same(old.get(i), updated.get(i))) {
         return false;
       }
     }
@@ -161,6 +164,6 @@ public final class Comparison {
   }
 
   private static JsonNode first(List<JsonNode> items) {
-    return items.isEmpty() ? NOTHING : items.getFirst();
+    return items.isEmpty() ? MISSING : items.getFirst();
   }
 }

@@ -35,7 +35,7 @@ public final class Extraction {
       var inner = type.member(member.getKey());
       var value = member.getValue();
       var below = below(value, inner);
-      var self = isLeaf(value, inner) || isEmpty(value) || !type.names(member.getKey());
+      var self = isLeaf(value, inner) || isEmpty(value) || !type.hasField(member.getKey());
       if (self || !below.isEmpty()) {
         entries.add(new Entry(new PathElement.Name(member.getKey()), self, below));
       }
@@ -65,11 +65,11 @@ public final class Extraction {
         }
       });
     }
-    return FieldSet.of(wholly(entries, duplicates));
+    return FieldSet.of(collapseDuplicates(entries, duplicates));
   }
 
   /** Items of the same key are owned together, without their fields. */
-  private static List<Entry> wholly(List<Entry> entries, Set<PathElement> duplicates) {
+  private static List<Entry> collapseDuplicates(List<Entry> entries, Set<PathElement> duplicates) {
     if (!duplicates.isEmpty()) {
       entries.replaceAll(entry -> duplicates.contains(entry.element()) ? entry.with(true, FieldSet.EMPTY) : entry);
     }

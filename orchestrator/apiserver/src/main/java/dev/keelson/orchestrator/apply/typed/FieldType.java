@@ -44,7 +44,7 @@ public record FieldType(Shape shape, boolean atomic, JsonNode always) {
   }
 
   /** Whether the name is a field of the schema rather than a map key. */
-  public boolean names(String name) {
+  public boolean hasField(String name) {
     return shape instanceof StructShape struct && struct.field(name).isPresent();
   }
 
@@ -64,7 +64,7 @@ public record FieldType(Shape shape, boolean atomic, JsonNode always) {
   }
 
   /** Returns the value, or Go's zero value for a missing one. */
-  JsonNode filled(JsonNode value) {
+  JsonNode orZero(JsonNode value) {
     return value.isMissingNode() ? always : value;
   }
 

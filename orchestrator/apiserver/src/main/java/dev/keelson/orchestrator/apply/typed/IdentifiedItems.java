@@ -27,7 +27,7 @@ record IdentifiedItems(List<PathElement> elements, List<JsonNode> items, Map<Pat
   private void add(PathElement element, JsonNode item) {
     elements.add(element);
     items.add(item);
-    byElement.merge(element, item, (_, _) -> Merge.NOTHING);
+    byElement.merge(element, item, (_, _) -> Merge.MISSING);
   }
 
   int size() {
@@ -39,6 +39,6 @@ record IdentifiedItems(List<PathElement> elements, List<JsonNode> items, Map<Pat
   }
 
   JsonNode get(PathElement element) {
-    return byElement.getOrDefault(element, Merge.NOTHING);
+    return byElement.getOrDefault(element, Merge.MISSING);
   }
 }

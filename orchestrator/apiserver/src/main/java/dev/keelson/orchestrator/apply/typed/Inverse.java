@@ -52,13 +52,13 @@ public final class Inverse {
       conflicts.add(path);
       return before;
     }
-    return merged.isEmpty() && (before.isMissingNode() || live.isMissingNode()) ? Merge.NOTHING : merged;
+    return merged.isEmpty() && (before.isMissingNode() || live.isMissingNode()) ? Merge.MISSING : merged;
   }
 
   /** A struct that was added or removed counts as a whole: half of a container or a probe is not valid. */
   private static boolean hasMembers(JsonNode side, FieldType type) {
     return type.isMap(side, JsonNodeFactory.instance.objectNode())
-        && (!(type.shape() instanceof StructShape) || type.filled(side).isObject());
+        && (!(type.shape() instanceof StructShape) || type.orZero(side).isObject());
   }
 
   /** Items without a key, or with the same one, cannot be told apart. */
@@ -85,13 +85,13 @@ public final class Inverse {
     boolean reordered = !before.elements().stream().filter(after::has).toList()
         .equals(after.elements().stream().filter(before::has).toList());
     // Only the order is left to merge. The second list decides it for the items that both have.
-    var whole = new FieldType(type.item().shape(), true, Merge.NOTHING);
+    var whole = new FieldType(type.item().shape(), true, Merge.MISSING);
     return new ItemMerge(ordered(values, reordered ? live : before, type),
         ordered(values, reordered ? before : live, type), whole).merged();
   }
 
   private static IdentifiedItems ordered(Map<PathElement, JsonNode> values, IdentifiedItems order, FieldType type) {
-    var items = order.elements().stream().map(key -> values.getOrDefault(key, Merge.NOTHING))
+    var items = order.elements().stream().map(key -> values.getOrDefault(key, Merge.MISSING))
         .filter(value -> !value.isMissingNode()).toList();
     return IdentifiedItems.of(JsonNodeFactory.instance.arrayNode().addAll(items), (ListShape) type.shape());
   }

@@ -30,7 +30,7 @@ final class ItemIdentity {
   }
 
   /** Explains why an item has no identity. */
-  static String fault(ListShape list, JsonNode item) {
+  static String whyMissing(ListShape list, JsonNode item) {
     if (list.keys().isEmpty()) {
       return switch (item.getNodeType()) {
         case OBJECT -> "associative list without keys has an element that's a map type";

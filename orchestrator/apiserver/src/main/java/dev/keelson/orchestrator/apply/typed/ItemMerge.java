@@ -23,8 +23,8 @@ final class ItemMerge {
   private final ArrayNode merged = JsonNodeFactory.instance.arrayNode();
   private final Iterator<PathElement> shared;
   private PathElement nextShared;
-  private int left;
-  private int right;
+  private int liveIndex;
+  private int desiredIndex;
 
   ItemMerge(IdentifiedItems live, IdentifiedItems desired, FieldType type) {
     this.live = live;
@@ -36,8 +36,8 @@ final class ItemMerge {
   }
 
   ArrayNode merged() {
-    while (left < live.size() || right < desired.size()) {
-      if (!takeLive() && right < desired.size()) {
+    while (liveIndex < live.size() || desiredIndex < desired.size()) {
+      if (!takeLive() && desiredIndex < desired.size()) {
         takeDesired();
       }
     }
@@ -46,38 +46,38 @@ final class ItemMerge {
 
   /** @return false if the next applied item comes first */
   private boolean takeLive() {
-    if (left == live.size()) {
+    if (liveIndex == live.size()) {
       return false;
     }
-    var element = live.elements().get(left);
+    var element = live.elements().get(liveIndex);
     if (!desired.has(element)) {
-      merged.add(live.items().get(left++));
+      merged.add(live.items().get(liveIndex++));
       return true;
     }
-    if (right < desired.size() && element.equals(desired.elements().get(right))) {
-      left++;
-      right++;
-      both(element);
+    if (desiredIndex < desired.size() && element.equals(desired.elements().get(desiredIndex))) {
+      liveIndex++;
+      desiredIndex++;
+      addMerged(element);
       advance();
       return true;
     }
     // A common item that comes later: the order of the applied list decides.
-    var early = right < desired.size() && !nextShared.equals(NONE) && !nextShared.equals(element);
+    var early = desiredIndex < desired.size() && !nextShared.equals(NONE) && !nextShared.equals(element);
     if (early || done.contains(element)) {
-      left++;
+      liveIndex++;
     }
     return early;
   }
 
   private void takeDesired() {
-    var element = desired.elements().get(right++);
-    both(element);
+    var element = desired.elements().get(desiredIndex++);
+    addMerged(element);
     if (nextShared.equals(element)) {
       advance();
     }
   }
 
-  private void both(PathElement element) {
+  private void addMerged(PathElement element) {
     done.add(element);
     JsonNode value = Merge.value(live.get(element), desired.get(element), type);
     merged.add(value);

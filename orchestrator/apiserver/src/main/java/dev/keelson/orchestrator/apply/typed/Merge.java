@@ -13,7 +13,7 @@ import dev.keelson.orchestrator.schema.Shape;
  * (structured-merge-diff's Merge). The result shares parts with both; neither is changed.
  */
 public final class Merge {
-  static final JsonNode NOTHING = MissingNode.getInstance();
+  static final JsonNode MISSING = MissingNode.getInstance();
 
   private Merge() {}
 

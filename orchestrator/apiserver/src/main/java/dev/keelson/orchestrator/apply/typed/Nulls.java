@@ -22,13 +22,13 @@ public final class Nulls {
       return object.get("metadata") instanceof ObjectNode metadata
           ? copy.set("metadata", dropped(metadata, FieldType.of(shape).member("metadata").shape())) : copy;
     }
-    var left = JsonNodeFactory.instance.objectNode();
+    var kept = JsonNodeFactory.instance.objectNode();
     for (var member : object.properties()) {
       if (!member.getValue().isNull() || shape instanceof MapShape) {
-        left.set(member.getKey(), value(member.getValue(), FieldType.of(shape).member(member.getKey()).shape()));
+        kept.set(member.getKey(), value(member.getValue(), FieldType.of(shape).member(member.getKey()).shape()));
       }
     }
-    return left;
+    return kept;
   }
 
   private static JsonNode value(JsonNode value, Shape shape) {
@@ -40,8 +40,8 @@ public final class Nulls {
   }
 
   private static JsonNode items(JsonNode list, Shape shape) {
-    var left = JsonNodeFactory.instance.arrayNode(list.size());
-    list.forEach(item -> left.add(value(item, shape)));
-    return left;
+    var kept = JsonNodeFactory.instance.arrayNode(list.size());
+    list.forEach(item -> kept.add(value(item, shape)));
+    return kept;
   }
 }

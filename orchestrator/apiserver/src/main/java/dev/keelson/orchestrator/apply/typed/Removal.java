@@ -17,8 +17,8 @@ public final class Removal {
   private Removal() {}
 
   public static ObjectNode of(ObjectNode object, FieldSet fields, Shape shape) {
-    return inside(object, fields, FieldType.of(shape)) instanceof ObjectNode left
-        ? left
+    return inside(object, fields, FieldType.of(shape)) instanceof ObjectNode kept
+        ? kept
         : JsonNodeFactory.instance.objectNode();
   }
 
@@ -30,28 +30,28 @@ public final class Removal {
   }
 
   private static JsonNode members(JsonNode object, FieldSet fields, FieldType type) {
-    var left = JsonNodeFactory.instance.objectNode();
+    var kept = JsonNodeFactory.instance.objectNode();
     for (var member : object.properties()) {
       var element = new PathElement.Name(member.getKey());
       if (!fields.has(element)) {
         var below = fields.below(element);
         var value = member.getValue();
-        left.set(member.getKey(), below.isEmpty() ? value : inside(value, below, type.member(member.getKey())));
+        kept.set(member.getKey(), below.isEmpty() ? value : inside(value, below, type.member(member.getKey())));
       }
     }
-    return left.isEmpty() ? NullNode.instance : left;
+    return kept.isEmpty() ? NullNode.instance : kept;
   }
 
   private static JsonNode items(JsonNode list, FieldSet fields, FieldType type) {
-    var left = JsonNodeFactory.instance.arrayNode();
+    var kept = JsonNodeFactory.instance.arrayNode();
     for (var item : list) {
       var element = ItemIdentity.of((ListShape) type.shape(), item);
       if (element.map(fields::has).orElse(false)) {
         continue;
       }
       var below = element.map(fields::below).orElse(FieldSet.EMPTY);
-      left.add(below.isEmpty() ? item : inside(item, below, type.item()));
+      kept.add(below.isEmpty() ? item : inside(item, below, type.item()));
     }
-    return left.isEmpty() ? NullNode.instance : left;
+    return kept.isEmpty() ? NullNode.instance : kept;
   }
 }

@@ -25,7 +25,7 @@ public final class AuditPolicy {
     }
   }
 
-  public Recording of(Attributes request) {
+  public Recording recordingFor(Attributes request) {
     for (var rule : rules) {
       if (rule.matches(request)) {
         return rule.recording();
@@ -35,7 +35,7 @@ public final class AuditPolicy {
   }
 
   /** Decides for a request that can reach any resource: it is recorded if a request for some resource would be. */
-  public Recording ofAnyResource(Attributes request) {
+  public Recording recordingForAnyResource(Attributes request) {
     return rules.stream().filter(rule -> rule.decidesForAnyResource(request)).map(Rule::recording).findFirst()
         .orElse(Recording.NONE);
   }

@@ -45,7 +45,7 @@ final class PolicyReader {
 
   private static GroupResources resources(ConfigNode entry) {
     var group = entry.fields("group", "resources", "resourceNames").get("group");
-    if (!group.text().isEmpty() && !Names.subdomain(group.text()).isEmpty()) {
+    if (!group.text().isEmpty() && !Names.subdomainErrors(group.text()).isEmpty()) {
       throw group.invalid("must be an API group without a version, such as apps, or \"\" for the core group");
     }
     var resources = texts(entry.get("resources"));

@@ -24,12 +24,12 @@ public final class AuditMetrics {
     rejected.increment();
   }
 
-  public void requestAt(AuditLevel level) {
+  public void countRequest(AuditLevel level) {
     levels.computeIfAbsent(level.toString(), _ -> new LongAdder()).increment();
   }
 
   /** Returns a plugin's counter of dropped events. It is exported from now on, so that alerts see it rise from 0. */
-  LongAdder drops(String plugin) {
+  LongAdder dropCounter(String plugin) {
     return errors.computeIfAbsent(plugin, _ -> new LongAdder());
   }
 
@@ -37,14 +37,14 @@ public final class AuditMetrics {
     return List.of(
         Family.counter("apiserver_audit_event_total", "[ALPHA] Audit events that were created.", events::sum),
         Family.labelled("apiserver_audit_error_total", Kind.COUNTER,
-            "[ALPHA] Audit events that were dropped, by the part that dropped them.", () -> by("plugin", errors)),
+            "[ALPHA] Audit events that were dropped, by the part that dropped them.", () -> byLabel("plugin", errors)),
         Family.labelled("apiserver_audit_level_total", Kind.COUNTER,
-            "[ALPHA] Requests by the level that the audit policy gave them.", () -> by("level", levels)),
+            "[ALPHA] Requests by the level that the audit policy gave them.", () -> byLabel("level", levels)),
         Family.counter("apiserver_audit_requests_rejected_total",
             "[ALPHA] Requests that were rejected because their audit event could not be stored.", rejected::sum));
   }
 
-  private static Map<Map<String, String>, Double> by(String label, Map<String, LongAdder> counters) {
+  private static Map<Map<String, String>, Double> byLabel(String label, Map<String, LongAdder> counters) {
     var values = new HashMap<Map<String, String>, Double>();
     counters.forEach((value, count) -> values.put(Map.of(label, value), count.doubleValue()));
     return values;

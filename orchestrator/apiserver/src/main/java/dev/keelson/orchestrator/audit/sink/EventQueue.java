@@ -28,8 +28,8 @@ final class EventQueue {
   private final int batchBytesMax;
   private final ArrayDeque<Pending> events = new ArrayDeque<>();
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition room = lock.newCondition();
-  private final Condition work = lock.newCondition();
+  private final Condition notFull = lock.newCondition();
+  private final Condition batchReady = lock.newCondition();
   private long bytes;
   private boolean closed;
 
@@ -43,14 +43,14 @@ final class EventQueue {
     BooleanSupplier fits = () -> events.size() < batching.bufferSize() && bytes + event.bytes.length <= BYTES_MAX;
     lock.lock();
     try {
-      await(room, timeout, fits);
+      await(notFull, timeout, fits);
       if (closed || !fits.getAsBoolean()) {
         return false;
       }
       events.add(event);
       bytes += event.bytes.length;
       if (events.size() == 1 || isBatchFull()) {
-        work.signal();
+        batchReady.signal();
       }
       return true;
     } finally {
@@ -63,9 +63,9 @@ final class EventQueue {
     lock.lock();
     try {
       while (events.isEmpty() && !closed) {
-        work.await();
+        batchReady.await();
       }
-      await(work, batching.maxWait(), this::isBatchFull);
+      await(batchReady, batching.maxWait(), this::isBatchFull);
       var batch = new ArrayList<Pending>();
       long taken = 0;
       while (!events.isEmpty() && batch.size() < batching.maxSize()
@@ -74,7 +74,7 @@ final class EventQueue {
         batch.add(events.removeFirst());
       }
       bytes -= taken;
-      room.signalAll();
+      notFull.signalAll();
       return batch;
     } finally {
       lock.unlock();
@@ -85,7 +85,7 @@ final class EventQueue {
   boolean pause(Duration time) throws InterruptedException {
     lock.lock();
     try {
-      await(work, time, () -> false);
+      await(batchReady, time, () -> false);
       return !closed;
     } finally {
       lock.unlock();
@@ -108,8 +108,8 @@ final class EventQueue {
     lock.lock();
     try {
       closed = true;
-      work.signalAll();
-      room.signalAll();
+      batchReady.signalAll();
+      notFull.signalAll();
     } finally {
       lock.unlock();
     }

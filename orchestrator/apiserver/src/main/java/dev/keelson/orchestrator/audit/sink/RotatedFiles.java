@@ -63,10 +63,10 @@ final class RotatedFiles implements AutoCloseable {
         ? now : TIME.format(TIME.parse(times.first(), Instant::from).plusMillis(1)), "");
   }
 
-  void tidyLater() {
+  void scheduleCleanup() {
     worker.post(() -> {
       try {
-        tidy();
+        pruneAndCompress();
       } catch (IOException failed) {
         LOG.warn("Failed to compress or delete old audit logs: {}; will retry at the next rotation", Causes.of(failed));
       }
@@ -74,7 +74,7 @@ final class RotatedFiles implements AutoCloseable {
   }
 
   /** Deletes first: on a full disk, that makes room for compressing. */
-  private void tidy() throws IOException {
+  private void pruneAndCompress() throws IOException {
     var oldest = settings.maxAge().isZero() ? "" : TIME.format(clock.instant().minus(settings.maxAge()));
     int count = 0;
     for (var time : times()) {
@@ -93,7 +93,7 @@ final class RotatedFiles implements AutoCloseable {
 
   private void compress(String time) throws IOException {
     var partial = "." + log.getFileName() + ".gz.partial";
-    AtomicFile.at(file(time, ".gz")).withDraft(partial).withMode("rw-------").write(out -> {
+    AtomicFile.at(file(time, ".gz")).withTempName(partial).withMode("rw-------").write(out -> {
       try (var gzip = new GZIPOutputStream(out, 64 << 10)) {
         Files.copy(file(time, ""), gzip);
       }
@@ -123,7 +123,7 @@ final class RotatedFiles implements AutoCloseable {
     worker.post(worker::cancel);
     try {
       var _ = worker.awaitEnd(ChronoUnit.FOREVER.getDuration());
-    } catch (InterruptedException hurried) {
+    } catch (InterruptedException interrupted) {
       worker.cancel();
       Thread.currentThread().interrupt();
     }

@@ -42,7 +42,7 @@ final class RotatingFile implements Output {
       }
     }
     var log = new RotatingFile(path.toRealPath(), settings, clock);
-    log.rotated.tidyLater();
+    log.rotated.scheduleCleanup();
     return log;
   }
 
@@ -69,7 +69,7 @@ final class RotatingFile implements Output {
       }
       if (from < lines.size()) {
         Files.move(path, rotated.nextName());
-        rotated.tidyLater();
+        rotated.scheduleCleanup();
       }
     }
   }

@@ -36,7 +36,7 @@ public final class Sink {
   static final int EVENT_BYTES_MAX = 8 << 20;
 
   private static final Logger LOG = LoggerFactory.getLogger(Sink.class);
-  private static final Duration BLOCKING_MAX = Duration.ofSeconds(30);
+  private static final Duration BLOCK_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
   private final Backend backend;
@@ -48,7 +48,7 @@ public final class Sink {
   private final LongAdder overflows;
   private final LongAdder oversized;
   private final LongAdder failures;
-  private final AtomicReference<Instant> warned = new AtomicReference<>(Instant.EPOCH);
+  private final AtomicReference<Instant> lastWarning = new AtomicReference<>(Instant.EPOCH);
   private final Worker writer;
 
   private Sink(Backend backend, SinkSettings settings, AuditMetrics metrics, InstantSource clock) {
@@ -60,9 +60,9 @@ public final class Sink {
     this.queue = new EventQueue(batching, truncation.batchBytes());
     this.throttle = new Throttle(batching.throttling());
     this.clock = clock;
-    this.overflows = metrics.drops("buffered");
-    this.oversized = metrics.drops("truncate");
-    this.failures = metrics.drops(backend.name());
+    this.overflows = metrics.dropCounter("buffered");
+    this.oversized = metrics.dropCounter("truncate");
+    this.failures = metrics.dropCounter(backend.name());
     this.writer = Workers.SYSTEM.named("audit-" + backend.name()).onPlatformThread().cleanUp(this::closeBackend)
         .build(this::writeBatch);
   }
@@ -78,10 +78,10 @@ public final class Sink {
   public boolean accept(ObjectNode event) {
     try {
       return store(event) || mode != Mode.BLOCKING_STRICT;
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException _) {
-      warn("it has not responded for " + BLOCKING_MAX.toSeconds() + " s");
+      warn("it has not responded for " + BLOCK_TIMEOUT.toSeconds() + " s");
     }
     return mode != Mode.BLOCKING_STRICT;
   }
@@ -96,14 +96,14 @@ public final class Sink {
     }
     boolean queued = false;
     try {
-      queued = queue.add(pending, mode == Mode.BATCH ? Duration.ZERO : BLOCKING_MAX);
+      queued = queue.add(pending, mode == Mode.BATCH ? Duration.ZERO : BLOCK_TIMEOUT);
     } finally {
       if (!queued) {
         overflows.increment();
         warn("its queue is full or closed");
       }
     }
-    return queued && (mode == Mode.BATCH || pending.stored.get(BLOCKING_MAX.toSeconds(), TimeUnit.SECONDS));
+    return queued && (mode == Mode.BATCH || pending.stored.get(BLOCK_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
   }
 
   private static ObjectNode withoutObjects(ObjectNode event) {
@@ -155,8 +155,8 @@ public final class Sink {
 
   private void warn(String cause) {
     var now = clock.instant();
-    var last = warned.get();
-    if (Duration.between(last, now).abs().compareTo(WARNING_INTERVAL) >= 0 && warned.compareAndSet(last, now)) {
+    var last = lastWarning.get();
+    if (Duration.between(last, now).abs().compareTo(WARNING_INTERVAL) >= 0 && lastWarning.compareAndSet(last, now)) {
       LOG.warn("Failed to write to the audit {}: {}; apiserver_audit_error_total counts the dropped events",
           backend.name(), cause);
     }

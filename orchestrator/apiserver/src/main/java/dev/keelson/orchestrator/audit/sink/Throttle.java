@@ -8,7 +8,7 @@ import java.time.Instant;
 final class Throttle {
   private final Throttling settings;
   private double tokens;
-  private Instant counted = Instant.EPOCH;
+  private Instant lastRefill = Instant.EPOCH;
 
   Throttle(Throttling settings) {
     this.settings = settings;
@@ -20,8 +20,8 @@ final class Throttle {
     if (!settings.enabled()) {
       return Duration.ZERO;
     }
-    double seconds = Math.max(0, Duration.between(counted, now).toMillis() / 1e3);
-    counted = now;
+    double seconds = Math.max(0, Duration.between(lastRefill, now).toMillis() / 1e3);
+    lastRefill = now;
     tokens = Math.min(settings.burst(), tokens + seconds * settings.qps()) - 1;
     return Duration.ofMillis(Math.round(Math.max(0, -tokens) / settings.qps() * 1e3));
   }

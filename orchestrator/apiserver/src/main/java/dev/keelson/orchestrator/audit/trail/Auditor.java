@@ -21,11 +21,11 @@ import java.util.regex.Pattern;
 
 /** Gives each request its audit ID and, if there is a policy, records it. Thread-safe. */
 public final class Auditor implements AutoCloseable {
-  private static final Pattern CLIENTS_ID = Pattern.compile("[!-~]{1,128}");
+  private static final Pattern VALID_AUDIT_ID = Pattern.compile("[!-~]{1,128}");
 
-  /** This wait and {@link #FLUSH} together fit into the five seconds in which the server stops. */
-  private static final Duration LAST_REQUESTS = Duration.ofMillis(500);
-  private static final Duration FLUSH = Duration.ofSeconds(2);
+  /** This wait and {@link #FLUSH_TIMEOUT} together fit into the five seconds in which the server stops. */
+  private static final Duration DRAIN_TIMEOUT = Duration.ofMillis(500);
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(2);
 
   private final Optional<AuditPolicy> policy;
   private final List<Sink> sinks = new ArrayList<>();
@@ -63,8 +63,8 @@ public final class Auditor implements AutoCloseable {
     run(http, check, true);
   }
 
-  private void run(HttpCall http, Consumer<String> request, boolean onlyIfAnswered) {
-    var id = http.header("audit-id").filter(given -> CLIENTS_ID.matcher(given).matches())
+  private void run(HttpCall http, Consumer<String> request, boolean onlyIfRejected) {
+    var id = http.header("audit-id").filter(given -> VALID_AUDIT_ID.matcher(given).matches())
         .orElseGet(() -> Uuids.random(random));
     if (policy.isEmpty()) {
       request.accept(id);
@@ -72,7 +72,7 @@ public final class Auditor implements AutoCloseable {
     }
     int permits = running.tryAcquire() ? 1 : 0;
     try {
-      new Trail(new EventFacts(http, id, clock), policy.get(), this::emit, metrics, onlyIfAnswered)
+      new RequestAudit(new EventBuilder(http, id, clock), policy.get(), this::emit, metrics, onlyIfRejected)
           .run(() -> request.accept(id));
     } finally {
       running.release(permits);
@@ -96,12 +96,12 @@ public final class Auditor implements AutoCloseable {
   @Override
   public void close() {
     try {
-      var _ = running.tryAcquire(Integer.MAX_VALUE, LAST_REQUESTS.toMillis(), TimeUnit.MILLISECONDS);
+      var _ = running.tryAcquire(Integer.MAX_VALUE, DRAIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       sinks.forEach(Sink::flush);
       for (var sink : sinks) {
-        sink.awaitFlushed(FLUSH);
+        sink.awaitFlushed(FLUSH_TIMEOUT);
       }
-    } catch (InterruptedException hurried) {
+    } catch (InterruptedException interrupted) {
       sinks.forEach(Sink::flush);
       Thread.currentThread().interrupt();
     }

@@ -4,13 +4,13 @@ import dev.keelson.orchestrator.audit.AuditLevel;
 import dev.keelson.orchestrator.audit.policy.AuditPolicy;
 import dev.keelson.orchestrator.audit.policy.Recording;
 import dev.keelson.orchestrator.authz.Attributes;
-import dev.keelson.orchestrator.history.read.HistoryPages;
-import dev.keelson.orchestrator.measure.NodeUsagePage;
+import dev.keelson.orchestrator.history.read.HistoryHandlers;
+import dev.keelson.orchestrator.measure.NodeUsageHandler;
 import dev.keelson.orchestrator.request.Query;
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.user.User;
-import dev.keelson.orchestrator.workload.WorkloadsPage;
+import dev.keelson.orchestrator.workload.WorkloadsHandler;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,14 +26,14 @@ record ImpliedAccess(List<String> verbs, String group, String resource, String n
   static Optional<ImpliedAccess> of(String path, Query query) {
     var namespace = query.text("namespace");
     return switch (path) {
-      case HistoryPages.PATH + "versions", HistoryPages.PATH + "object", HistoryPages.PATH + "restore" ->
+      case HistoryHandlers.PATH + "versions", HistoryHandlers.PATH + "object", HistoryHandlers.PATH + "restore" ->
           Optional.of(ofVersions(query));
-      case HistoryPages.PATH + "undo" ->
+      case HistoryHandlers.PATH + "undo" ->
           query.text("resource").isEmpty() ? anyResource(namespace, "get", "list") : Optional.of(ofVersions(query));
-      case HistoryPages.PATH + "changes", HistoryPages.PATH + "state" -> anyResource(namespace, "list");
-      case WorkloadsPage.PATH -> Optional.of(new ImpliedAccess(List.of("list"), "", "pods", namespace, ""));
-      case WorkloadsPage.FINDINGS_PATH -> anyResource(namespace, "get", "list");
-      case NodeUsagePage.PATH ->
+      case HistoryHandlers.PATH + "changes", HistoryHandlers.PATH + "state" -> anyResource(namespace, "list");
+      case WorkloadsHandler.PATH -> Optional.of(new ImpliedAccess(List.of("list"), "", "pods", namespace, ""));
+      case WorkloadsHandler.FINDINGS_PATH -> anyResource(namespace, "get", "list");
+      case NodeUsageHandler.PATH ->
           Optional.of(new ImpliedAccess(List.of("get"), "metrics.k8s.io", "nodes", "", query.text("node")));
       case STORE + "read/range", STORE + "read/keys", STORE + "read/watch" -> anyResource("", "get", "list", "watch");
       case STORE + "write/txn", STORE + "write/revoke" -> anyResource("", "create", "update", "delete", "get", "list");
@@ -55,7 +55,7 @@ record ImpliedAccess(List<String> verbs, String group, String resource, String n
   /** Returns how the policy would record the same access through the Kubernetes API; empty if it would not. */
   Optional<Recording> recording(AuditPolicy policy, User user) {
     return verbs.stream().map(verb -> Attributes.ofResource(user, verb, group, resource, namespace, name))
-        .map(access -> resource.isEmpty() ? policy.ofAnyResource(access) : policy.of(access))
+        .map(access -> resource.isEmpty() ? policy.recordingForAnyResource(access) : policy.recordingFor(access))
         .filter(recording -> recording.level() != AuditLevel.NONE).findFirst();
   }
 

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.authn.oidc;
 
-import dev.keelson.orchestrator.cel.Language;
-import dev.keelson.orchestrator.cel.type.Declared;
+import dev.keelson.orchestrator.cel.CelEnvironment;
+import dev.keelson.orchestrator.cel.type.DeclType;
 import dev.keelson.orchestrator.config.ConfigExpression;
 import dev.keelson.orchestrator.config.ConfigNode;
 import java.util.ArrayList;
@@ -20,16 +20,16 @@ final class ClaimMappingReader {
 
   /** A class of its own, so that a file without expressions does not load CEL. */
   private static final class Languages {
-    static final Language CLAIMS = new Language(Map.of("claims", Declared.map(Declared.ANY, 0)));
-    static final Language USER = new Language(Map.of("user", Declared.object("kubernetes.UserInfo",
-        Map.of("username", Declared.TEXT, "uid", Declared.TEXT, "groups", Declared.list(Declared.TEXT, 0),
-            "extra", Declared.map(Declared.list(Declared.TEXT, 0), 0)), 2)));
+    static final CelEnvironment CLAIMS = new CelEnvironment(Map.of("claims", DeclType.map(DeclType.ANY, 0)));
+    static final CelEnvironment USER = new CelEnvironment(Map.of("user", DeclType.object("kubernetes.UserInfo",
+        Map.of("username", DeclType.TEXT, "uid", DeclType.TEXT, "groups", DeclType.list(DeclType.TEXT, 0),
+            "extra", DeclType.map(DeclType.list(DeclType.TEXT, 0), 0)), 2)));
   }
 
   static ClaimMapping read(ConfigNode jwt) {
     var mappings = jwt.get("claimMappings").fields("username", "groups", "uid", "extra");
     var username = mappings.get("username");
-    var name = prefixed(username, "string");
+    var name = prefixedSource(username, "string");
     if (name.claim().isEmpty() && name.expression().isEmpty()) {
       throw username.required("set claim or expression");
     }
@@ -43,7 +43,7 @@ final class ClaimMappingReader {
       throw username.get("expression").invalid("an unverified address could name another user: check"
           + " claims.email_verified here, in claimValidationRules or in an extra mapping");
     }
-    return new ClaimMapping(name, prefixed(mappings.get("groups"), "string", "list", "null_type"),
+    return new ClaimMapping(name, prefixedSource(mappings.get("groups"), "string", "list", "null_type"),
         source(mappings.get("uid").fields("claim", "expression"), "string"), extra, required, claimRules,
         userRules(jwt.get("userValidationRules").items()));
   }
@@ -53,7 +53,7 @@ final class ClaimMappingReader {
     return selection.matcher(expression.expression().toString()).find();
   }
 
-  private static ClaimMapping.Source prefixed(ConfigNode node, String... types) {
+  private static ClaimMapping.Source prefixedSource(ConfigNode node, String... types) {
     var prefix = node.fields("claim", "prefix", "expression").get("prefix");
     if (node.get("claim").text().isEmpty()) {
       prefix.requireUnset("a prefix applies only to claim");
@@ -77,7 +77,7 @@ final class ClaimMappingReader {
     for (var mapping : mappings) {
       var key = mapping.get("key");
       var parts = EXTRA_KEY.matcher(key.requiredText());
-      if (!parts.matches() || !dev.keelson.orchestrator.value.Names.subdomain(parts.group(1)).isEmpty()) {
+      if (!parts.matches() || !dev.keelson.orchestrator.value.Names.subdomainErrors(parts.group(1)).isEmpty()) {
         throw key.invalid("must be a lowercase path with a domain, such as example.com/tenant");
       }
       if (RESERVED_DOMAIN.matcher(parts.group(1)).matches()) {
@@ -113,7 +113,7 @@ final class ClaimMappingReader {
     return nodes.stream().map(node -> rule(node, Languages.USER)).toList();
   }
 
-  private static ClaimMapping.Rule rule(ConfigNode node, Language language) {
+  private static ClaimMapping.Rule rule(ConfigNode node, CelEnvironment language) {
     return new ClaimMapping.Rule(
         ConfigExpression.compile(node.get("expression"), language, "bool"), node.get("message").text());
   }

@@ -34,10 +34,10 @@ import java.util.concurrent.locks.ReentrantLock;
 final class IssuerKeys implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   /** How long a key that the issuer has withdrawn may still be accepted. */
-  private static final Duration PERIOD = Duration.ofMinutes(5);
-  private static final Duration RETRY = Duration.ofSeconds(10);
+  private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(5);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
   /** Anybody can send tokens with unknown keys; they cause at most one fetch in this time. */
-  static final Duration PAUSE = Duration.ofSeconds(1);
+  static final Duration FETCH_INTERVAL_MIN = Duration.ofSeconds(1);
   private static final int KEYS_MAX = 100;
 
   private final IssuerAddress address;
@@ -100,7 +100,7 @@ final class IssuerKeys implements AutoCloseable {
   }
 
   private Next refreshRegularly() {
-    return Next.after(refresh().problem().isEmpty() ? PERIOD : RETRY);
+    return Next.after(refresh().problem().isEmpty() ? REFRESH_INTERVAL : RETRY_INTERVAL);
   }
 
   /** Callers that arrive during a fetch share its result. */
@@ -108,7 +108,8 @@ final class IssuerKeys implements AutoCloseable {
     var before = state.fetched();
     fetching.lock();
     try {
-      if (state.fetched().equals(before) && Duration.between(before, clock.instant()).abs().compareTo(PAUSE) >= 0) {
+      if (state.fetched().equals(before) && Duration.between(before, clock.instant()).abs()
+          .compareTo(FETCH_INTERVAL_MIN) >= 0) {
         state = fetch();
         fetchTimes.set((double) state.fetched().getEpochSecond(), address.hash(),
             state.problem().isEmpty() ? "success" : "failure");

@@ -23,14 +23,14 @@ import java.util.regex.Pattern;
  * kube-apiserver's node authorizer).
  */
 public final class NodeAuthorizer implements Authorizer {
-  private static final Set<String> READING = Set.of("get", "list", "watch");
-  private static final Set<String> KEEPING = Set.of("get", "create", "update", "patch", "delete");
-  private static final Set<String> UPDATING = Set.of("update", "patch");
+  private static final Set<String> READ_VERBS = Set.of("get", "list", "watch");
+  private static final Set<String> CRUD_VERBS = Set.of("get", "create", "update", "patch", "delete");
+  private static final Set<String> UPDATE_VERBS = Set.of("update", "patch");
   private static final String LEASES_NAMESPACE = "kube-node-lease";
   private static final Pattern SHARED_FILE = Pattern.compile(FileClient.PATH + "[0-9a-f]{64}");
 
   /** Means that no rule matches the request; the decision then gives no reason. */
-  private static final String UNKNOWN = "?";
+  private static final String NO_RULE = "?";
 
   private final NodeIndex index;
   private final List<Rule> rules;
@@ -41,7 +41,7 @@ public final class NodeAuthorizer implements Authorizer {
     this.rules = BootstrapPolicy.load().stream()
         .filter(item -> item.kind() == RbacKind.CLUSTER_ROLE)
         .filter(item -> item.object().name().equals("system:node"))
-        .flatMap(item -> Rule.all(ClusterRole.of(item.object().json())).stream())
+        .flatMap(item -> Rule.allOf(ClusterRole.of(item.object().json())).stream())
         .toList();
   }
 
@@ -57,9 +57,9 @@ public final class NodeAuthorizer implements Authorizer {
     if (readsSharedFiles(attributes)) {
       return Decision.allow("");
     }
-    var objection = attributes.isResource() ? objection(attributes, node) : general(attributes);
-    return objection.isEmpty() ? Decision.allow("")
-        : Decision.noOpinion(objection.equals(UNKNOWN) ? "" : objection);
+    var denialReason = attributes.isResource() ? denialReason(attributes, node) : checkStaticRules(attributes);
+    return denialReason.isEmpty() ? Decision.allow("")
+        : Decision.noOpinion(denialReason.equals(NO_RULE) ? "" : denialReason);
   }
 
   @Override
@@ -78,60 +78,60 @@ public final class NodeAuthorizer implements Authorizer {
     if (!wanted.isResource()) {
       return wanted.verb().equals("get") && SHARED_FILE.matcher(wanted.path()).matches();
     }
-    return READING.contains(wanted.verb()) && wanted.group().isEmpty() && wanted.resourceAndSub().equals("configmaps")
-        && FileCatalog.KEY.equals(new ObjectKey(wanted.namespace(), wanted.name()));
+    return READ_VERBS.contains(wanted.verb()) && wanted.group().isEmpty() && wanted.resourceAndSub()
+        .equals("configmaps") && FileCatalog.KEY.equals(new ObjectKey(wanted.namespace(), wanted.name()));
   }
 
   /** Returns why the request is not allowed; empty if it is allowed. The check methods below do the same. */
-  private String objection(Attributes wanted, String node) {
+  private String denialReason(Attributes wanted, String node) {
     return switch (wanted.group() + "/" + wanted.resource()) {
-      case "/nodes" -> node(wanted, node);
-      case "/pods" -> pod(wanted, node);
-      case "/secrets", "/configmaps" -> reading(wanted, node);
+      case "/nodes" -> checkNode(wanted, node);
+      case "/pods" -> checkPod(wanted, node);
+      case "/secrets", "/configmaps" -> checkRead(wanted, node);
       case "/persistentvolumeclaims" ->
-          wanted.subresource().equals("status") ? updatingStatus(wanted, node) : getting(wanted, node);
+          wanted.subresource().equals("status") ? checkStatus(wanted, node) : checkGet(wanted, node);
       case "/persistentvolumes", "storage.k8s.io/volumeattachments", "resource.k8s.io/resourceclaims" ->
-          getting(wanted, node);
-      case "/serviceaccounts" -> serviceAccount(wanted, node);
-      case "coordination.k8s.io/leases" -> lease(wanted, node);
-      case "storage.k8s.io/csinodes" -> csiNode(wanted, node);
-      case "resource.k8s.io/resourceslices" -> slice(wanted, node);
-      default -> general(wanted);
+          checkGet(wanted, node);
+      case "/serviceaccounts" -> checkTokenRequest(wanted, node);
+      case "coordination.k8s.io/leases" -> checkLease(wanted, node);
+      case "storage.k8s.io/csinodes" -> checkCsiNode(wanted, node);
+      case "resource.k8s.io/resourceslices" -> checkSlice(wanted, node);
+      default -> checkStaticRules(wanted);
     };
   }
 
-  private String general(Attributes wanted) {
-    return rules.stream().anyMatch(rule -> rule.allows(wanted)) ? "" : UNKNOWN;
+  private String checkStaticRules(Attributes wanted) {
+    return rules.stream().anyMatch(rule -> rule.allows(wanted)) ? "" : NO_RULE;
   }
 
   /** The name is compared, not looked up: kubelets read their node before it exists. */
-  private String node(Attributes wanted, String node) {
-    if (!READING.contains(wanted.verb()) || !wanted.subresource().isEmpty() || wanted.name().equals(node)) {
-      return general(wanted);
+  private String checkNode(Attributes wanted, String node) {
+    if (!READ_VERBS.contains(wanted.verb()) || !wanted.subresource().isEmpty() || wanted.name().equals(node)) {
+      return checkStaticRules(wanted);
     }
     return "node '" + node + "' cannot read " + (wanted.name().isEmpty() ? "all nodes" : "'" + wanted.name() + "'")
         + ", only its own Node object";
   }
 
   /** A node reads only its own pods, by name or by field selector. Admission restricts its writes. */
-  private String pod(Attributes wanted, String node) {
+  private String checkPod(Attributes wanted, String node) {
     return switch (wanted.verb()) {
-      case "get" -> wanted.subresource().isEmpty() ? related(wanted, node) : "cannot get subresource";
-      case "list", "watch" -> listingPods(wanted, node);
-      default -> general(wanted);
+      case "get" -> wanted.subresource().isEmpty() ? checkRelated(wanted, node) : "cannot get subresource";
+      case "list", "watch" -> checkPodList(wanted, node);
+      default -> checkStaticRules(wanted);
     };
   }
 
-  private String listingPods(Attributes wanted, String node) {
+  private String checkPodList(Attributes wanted, String node) {
     if (node.equals(wanted.selected().get("spec.nodeName"))) {
       return "";
     }
     return wanted.name().isEmpty() ? "can only list/watch pods with spec.nodeName field selector"
-        : related(wanted, node);
+        : checkRelated(wanted, node);
   }
 
   /** Admission checks the node name of a new slice. */
-  private String slice(Attributes wanted, String node) {
+  private String checkSlice(Attributes wanted, String node) {
     if (!wanted.subresource().isEmpty()) {
       return "cannot authorize ResourceSlice subresources";
     }
@@ -139,40 +139,40 @@ public final class NodeAuthorizer implements Authorizer {
       case "create" -> "";
       case "list", "watch", "deletecollection" -> node.equals(wanted.selected().get("spec.nodeName")) ? ""
           : "can only list/watch/deletecollection resourceslices with nodeName field selector";
-      default -> KEEPING.contains(wanted.verb()) ? related(wanted, node) : UNKNOWN;
+      default -> CRUD_VERBS.contains(wanted.verb()) ? checkRelated(wanted, node) : NO_RULE;
     };
   }
 
-  private String reading(Attributes wanted, String node) {
-    if (!READING.contains(wanted.verb())) {
+  private String checkRead(Attributes wanted, String node) {
+    if (!READ_VERBS.contains(wanted.verb())) {
       return "can only read resources of this type";
     }
     if (!wanted.subresource().isEmpty()) {
       return "cannot read subresource";
     }
-    return wanted.namespace().isEmpty() ? "can only read namespaced object of this type" : related(wanted, node);
+    return wanted.namespace().isEmpty() ? "can only read namespaced object of this type" : checkRelated(wanted, node);
   }
 
-  private String getting(Attributes wanted, String node) {
+  private String checkGet(Attributes wanted, String node) {
     if (!wanted.verb().equals("get")) {
       return "can only get individual resources of this type";
     }
-    return wanted.subresource().isEmpty() ? related(wanted, node) : "cannot get subresource";
+    return wanted.subresource().isEmpty() ? checkRelated(wanted, node) : "cannot get subresource";
   }
 
-  private String updatingStatus(Attributes wanted, String node) {
-    return UPDATING.contains(wanted.verb()) || wanted.verb().equals("get")
-        ? related(wanted, node)
+  private String checkStatus(Attributes wanted, String node) {
+    return UPDATE_VERBS.contains(wanted.verb()) || wanted.verb().equals("get")
+        ? checkRelated(wanted, node)
         : "can only get/update/patch this type";
   }
 
-  private String serviceAccount(Attributes wanted, String node) {
+  private String checkTokenRequest(Attributes wanted, String node) {
     return wanted.verb().equals("create") && wanted.subresource().equals("token")
-        ? related(wanted, node)
+        ? checkRelated(wanted, node)
         : "can only create tokens for individual service accounts";
   }
 
-  private String related(Attributes wanted, String node) {
+  private String checkRelated(Attributes wanted, String node) {
     if (wanted.name().isEmpty()) {
       return "No Object name found";
     }
@@ -180,8 +180,8 @@ public final class NodeAuthorizer implements Authorizer {
         : "no relationship found between node '" + node + "' and this object";
   }
 
-  private static String lease(Attributes wanted, String node) {
-    if (!KEEPING.contains(wanted.verb())) {
+  private static String checkLease(Attributes wanted, String node) {
+    if (!CRUD_VERBS.contains(wanted.verb())) {
       return "can only get, create, update, patch, or delete a node lease";
     }
     if (!wanted.namespace().equals(LEASES_NAMESPACE)) {
@@ -190,8 +190,8 @@ public final class NodeAuthorizer implements Authorizer {
     return isOwn(wanted, node) ? "" : "can only access node lease with the same name as the requesting node";
   }
 
-  private static String csiNode(Attributes wanted, String node) {
-    if (!KEEPING.contains(wanted.verb())) {
+  private static String checkCsiNode(Attributes wanted, String node) {
+    if (!CRUD_VERBS.contains(wanted.verb())) {
       return "can only get, create, update, patch, or delete a CSINode";
     }
     if (!wanted.subresource().isEmpty()) {

@@ -36,7 +36,7 @@ public final class NodeIndex {
   /** Adds or replaces a pod. Terminated pods and mirror pods give access to no other objects. */
   public void putPod(Pod pod) {
     var node = pod.spec().nodeName();
-    boolean idle = PodPhases.isEnded(pod) || pod.metadata().annotations().containsKey(MIRROR);
+    boolean idle = PodPhases.isTerminal(pod) || pod.metadata().annotations().containsKey(MIRROR);
     replacePod(key(pod), node.isEmpty() ? null : new PodUses(node, idle ? Set.of() : PodDependencies.of(pod)));
   }
 
@@ -51,9 +51,9 @@ public final class NodeIndex {
       now.uses.forEach(use -> add(uses, use, key));
     }
     if (before != null && !before.equals(now)) {
-      var still = now != null && now.node.equals(before.node) ? now.uses : Set.<Reference>of();
+      var kept = now != null && now.node.equals(before.node) ? now.uses : Set.<Reference>of();
       var uses = users.getOrDefault(before.node, Map.of());
-      before.uses.stream().filter(use -> !still.contains(use)).forEach(use -> drop(uses, use, key));
+      before.uses.stream().filter(use -> !kept.contains(use)).forEach(use -> drop(uses, use, key));
     }
   }
 
@@ -111,9 +111,9 @@ public final class NodeIndex {
       case "volumeattachments" -> node.equals(attachments.get(object.name()));
       case "resourceslices" -> node.equals(slices.get(object.name()));
       case "persistentvolumes" -> usesVolume(node, object.name());
-      case "secrets" -> usesItself(node, object)
+      case "secrets" -> usesDirectly(node, object)
           || volumesOfSecrets.getOrDefault(object, Set.of()).stream().anyMatch(volume -> usesVolume(node, volume));
-      default -> usesItself(node, object);
+      default -> usesDirectly(node, object);
     };
   }
 
@@ -124,10 +124,10 @@ public final class NodeIndex {
 
   private boolean usesVolume(String node, String name) {
     var volume = volumes.get(name);
-    return volume != null && usesItself(node, volume.claim);
+    return volume != null && usesDirectly(node, volume.claim);
   }
 
-  private boolean usesItself(String node, Reference object) {
+  private boolean usesDirectly(String node, Reference object) {
     return users.getOrDefault(node, Map.of()).containsKey(object);
   }
 

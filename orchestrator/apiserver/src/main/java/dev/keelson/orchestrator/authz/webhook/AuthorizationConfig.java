@@ -36,7 +36,7 @@ public final class AuthorizationConfig {
   private static AuthorizerEntry entry(ConfigNode node) {
     var type = node.fields("type", "name", "webhook").get("type").oneOf(AuthorizerEntry.TYPES);
     var name = node.get("name").requiredText();
-    if (!dev.keelson.orchestrator.value.Names.subdomain(name).isEmpty()) {
+    if (!dev.keelson.orchestrator.value.Names.subdomainErrors(name).isEmpty()) {
       throw node.get("name").invalid("use lowercase letters, digits, '-' and '.'");
     }
     if (!type.equals(AuthorizerEntry.WEBHOOK)) {

@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.authz.webhook;
 
 import dev.keelson.orchestrator.authz.Attributes;
-import dev.keelson.orchestrator.cel.Language;
+import dev.keelson.orchestrator.cel.CelEnvironment;
 import dev.keelson.orchestrator.cel.Values;
-import dev.keelson.orchestrator.cel.type.Declared;
+import dev.keelson.orchestrator.cel.type.DeclType;
 import dev.keelson.orchestrator.types.authorization.v1.ResourceAttributes;
 import dev.keelson.orchestrator.types.authorization.v1.SubjectAccessReviewSpec;
 import dev.keelson.orchestrator.types.meta.v1.FieldSelectorRequirement;
@@ -18,20 +18,20 @@ final class ReviewSpec {
   private ReviewSpec() {}
 
   /** Returns the CEL environment that declares {@link #variables}. */
-  static Language language() {
-    var texts = Declared.list(Declared.TEXT, 0);
+  static CelEnvironment language() {
+    var texts = DeclType.list(DeclType.TEXT, 0);
     var resource = strings("namespace", "verb", "group", "version", "resource", "subresource", "name");
-    resource.putAll(Map.of("fieldSelector", Declared.ANY, "labelSelector", Declared.ANY));
+    resource.putAll(Map.of("fieldSelector", DeclType.ANY, "labelSelector", DeclType.ANY));
     var spec = strings("user", "uid");
-    spec.putAll(Map.of("groups", texts, "extra", Declared.map(texts, 0),
-        "resourceAttributes", Declared.object("kubernetes.ResourceAttributes", resource, 2),
-        "nonResourceAttributes", Declared.object("kubernetes.NonResourceAttributes", strings("path", "verb"), 2)));
-    return new Language(Map.of("request", Declared.object("kubernetes.SubjectAccessReviewSpec", spec, 2)));
+    spec.putAll(Map.of("groups", texts, "extra", DeclType.map(texts, 0),
+        "resourceAttributes", DeclType.object("kubernetes.ResourceAttributes", resource, 2),
+        "nonResourceAttributes", DeclType.object("kubernetes.NonResourceAttributes", strings("path", "verb"), 2)));
+    return new CelEnvironment(Map.of("request", DeclType.object("kubernetes.SubjectAccessReviewSpec", spec, 2)));
   }
 
-  private static Map<String, Declared> strings(String... names) {
-    var fields = new HashMap<String, Declared>();
-    Stream.of(names).forEach(name -> fields.put(name, Declared.TEXT));
+  private static Map<String, DeclType> strings(String... names) {
+    var fields = new HashMap<String, DeclType>();
+    Stream.of(names).forEach(name -> fields.put(name, DeclType.TEXT));
     return fields;
   }
 

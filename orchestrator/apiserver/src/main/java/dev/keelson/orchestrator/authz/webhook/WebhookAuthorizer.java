@@ -40,11 +40,12 @@ final class WebhookAuthorizer implements Authorizer {
 
   @Override
   public Decision decide(Attributes attributes) {
-    return settings.conditions().isEmpty() ? ask(attributes) : unmatched(attributes).orElseGet(() -> ask(attributes));
+    return settings.conditions().isEmpty() ? queryWebhook(attributes) : decideIfSkipped(attributes)
+        .orElseGet(() -> queryWebhook(attributes));
   }
 
   /** Returns the decision if the webhook is skipped. A false condition takes precedence over one that fails. */
-  private Optional<Decision> unmatched(Attributes attributes) {
+  private Optional<Decision> decideIfSkipped(Attributes attributes) {
     var variables = ReviewSpec.variables(attributes);
     var error = "";
     for (var condition : settings.conditions()) {
@@ -61,7 +62,7 @@ final class WebhookAuthorizer implements Authorizer {
     return error.isEmpty() ? Optional.empty() : Optional.of(failure(error));
   }
 
-  private Decision ask(Attributes attributes) {
+  private Decision queryWebhook(Attributes attributes) {
     var spec = ReviewSpec.of(attributes, settings.version());
     return cache.get(spec.toString(), () -> call(spec), decision -> !decision.error().isEmpty() ? Duration.ZERO
         : decision.isAllowed() ? settings.authorizedTtl() : settings.unauthorizedTtl());

@@ -17,7 +17,7 @@ final class DeltaBase {
   static final int BYTES_MAX = 32 << 10;
 
   /** A delta may take at most a quarter of its text; otherwise the text does not count as similar. */
-  private static final int SHARE = 4;
+  private static final int SIZE_RATIO_MIN = 4;
   private static final int STEP_BYTES = 3 * Character.BYTES;
   private static final int MATCH_BYTES_MIN = Long.BYTES;
   private static final int INDEX_BITS = 12;
@@ -42,7 +42,7 @@ final class DeltaBase {
 
   /** Returns the delta; empty if the text is not similar. */
   Optional<byte[]> delta(byte[] text) {
-    var delta = ByteBuffer.allocate(text.length / SHARE);
+    var delta = ByteBuffer.allocate(text.length / SIZE_RATIO_MIN);
     var words = ByteBuffer.wrap(text);
     int literal = 0;
     int shift = 0;
@@ -50,15 +50,15 @@ final class DeltaBase {
     while (at + MATCH_BYTES_MIN <= text.length && at - literal + STEP_BYTES <= delta.remaining()) {
       // A value that differs usually has the same length, so the last match continues behind it.
       int offset = at + shift;
-      int length = matching(text, at, offset);
+      int length = matchLength(text, at, offset);
       if (length < MATCH_BYTES_MIN) {
         offset = offsets[hash(words.getLong(at))];
-        length = matching(text, at, offset);
+        length = matchLength(text, at, offset);
       }
       if (length < MATCH_BYTES_MIN) {
         at++;
       } else {
-        step(delta, text, literal, at).putChar((char) offset).putChar((char) length);
+        putLiteral(delta, text, literal, at).putChar((char) offset).putChar((char) length);
         shift = offset - at;
         at += length;
         literal = at;
@@ -67,33 +67,33 @@ final class DeltaBase {
     if (text.length - literal + STEP_BYTES > delta.remaining()) {
       return Optional.empty();
     }
-    step(delta, text, literal, text.length).putInt(0);
+    putLiteral(delta, text, literal, text.length).putInt(0);
     return Optional.of(Arrays.copyOf(delta.array(), delta.position()));
   }
 
   /** @param length the length of the original text */
-  static byte[] restored(byte[] base, byte[] delta, int length) {
+  static byte[] applyDelta(byte[] base, byte[] delta, int length) {
     var text = new byte[length];
     int filled = 0;
     int at = 0;
     while (at < delta.length) {
-      int literal = number(delta, at);
+      int literal = readUint16(delta, at);
       at += Character.BYTES;
       System.arraycopy(delta, at, text, filled, literal);
       at += literal;
-      int range = number(delta, at + Character.BYTES);
-      System.arraycopy(base, number(delta, at), text, filled + literal, range);
+      int range = readUint16(delta, at + Character.BYTES);
+      System.arraycopy(base, readUint16(delta, at), text, filled + literal, range);
       at += 2 * Character.BYTES;
       filled += literal + range;
     }
     return text;
   }
 
-  private static ByteBuffer step(ByteBuffer delta, byte[] text, int from, int to) {
+  private static ByteBuffer putLiteral(ByteBuffer delta, byte[] text, int from, int to) {
     return delta.putChar((char) (to - from)).put(text, from, to - from);
   }
 
-  private int matching(byte[] text, int at, int offset) {
+  private int matchLength(byte[] text, int at, int offset) {
     if (offset >= base.length || text[at] != base[offset]) {
       return 0;
     }
@@ -101,7 +101,7 @@ final class DeltaBase {
     return length < 0 ? text.length - at : length;
   }
 
-  private static int number(byte[] delta, int at) {
+  private static int readUint16(byte[] delta, int at) {
     return ((delta[at] & 0xff) << Byte.SIZE) | (delta[at + 1] & 0xff);
   }
 

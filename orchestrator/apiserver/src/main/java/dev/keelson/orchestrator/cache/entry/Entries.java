@@ -94,25 +94,25 @@ public final class Entries implements Iterable<Entry> {
 
   @Override
   public Iterator<Entry> iterator() {
-    return new Walk(new Place(0, 0), "", null);
+    return new EntryIterator(new Position(0, 0), "", null);
   }
 
   /** Returns the entries whose keys begin with {@code prefix}, starting at {@code key}. */
   public Iterable<Entry> from(String key, String prefix) {
-    return () -> new Walk(place(key), prefix, null);
+    return () -> new EntryIterator(positionOf(key), prefix, null);
   }
 
   /** Like {@link #from(String, String)}, but skips entries that lack the value, except for hash collisions. */
   public Iterable<Entry> from(String key, String prefix, IndexedValue wanted) {
-    return () -> new Walk(place(key), prefix, wanted);
+    return () -> new EntryIterator(positionOf(key), prefix, wanted);
   }
 
   /** Counts the keys from {@code key} on that begin with {@code prefix}, without visiting them. */
   public long count(String key, String prefix) {
-    return place(prefix + LAST).rank(chunks) - place(key).rank(chunks);
+    return positionOf(prefix + LAST).rank(chunks) - positionOf(key).rank(chunks);
   }
 
-  private record Place(int chunk, int at) {
+  private record Position(int chunk, int at) {
     long rank(Chunk[] chunks) {
       long rank = at;
       for (int i = 0; i < chunk; i++) {
@@ -123,18 +123,18 @@ public final class Entries implements Iterable<Entry> {
   }
 
   /** Returns the position of the first entry at or after {@code key}. */
-  private Place place(String key) {
+  private Position positionOf(String key) {
     int chunk = Math.max(0, chunkOf(key));
     if (chunks.length == 0) {
-      return new Place(0, 0);
+      return new Position(0, 0);
     }
     int at = search(chunks[chunk].entries, key);
-    return new Place(chunk, at < 0 ? -at - 1 : at);
+    return new Position(chunk, at < 0 ? -at - 1 : at);
   }
 
   /** Returns the last chunk whose first key is at most {@code key}; -1 if there is none. */
   private int chunkOf(String key) {
-    Comparator<String> order = Keys.orderAround(key);
+    Comparator<String> order = Keys.orderFor(key);
     int low = 0;
     int high = chunks.length - 1;
     while (low <= high) {
@@ -150,7 +150,7 @@ public final class Entries implements Iterable<Entry> {
 
   /** Returns the same as {@link Arrays#binarySearch}. */
   private static int search(Entry[] chunk, String key) {
-    Comparator<String> around = Keys.orderAround(key);
+    Comparator<String> around = Keys.orderFor(key);
     int low = 0;
     int high = chunk.length - 1;
     while (low <= high) {
@@ -203,18 +203,18 @@ public final class Entries implements Iterable<Entry> {
     return List.of(Arrays.copyOf(chunk, middle), Arrays.copyOfRange(chunk, middle, chunk.length));
   }
 
-  private final class Walk implements Iterator<Entry> {
+  private final class EntryIterator implements Iterator<Entry> {
     private final String prefix;
     private final @Nullable IndexedValue wanted;
     private int chunk;
     private int at;
 
-    Walk(Place start, String prefix, @Nullable IndexedValue wanted) {
+    EntryIterator(Position start, String prefix, @Nullable IndexedValue wanted) {
       this.chunk = start.chunk();
       this.at = start.at();
       this.prefix = prefix;
       this.wanted = wanted;
-      settle();
+      skipToCandidate();
     }
 
     @Override
@@ -228,12 +228,12 @@ public final class Entries implements Iterable<Entry> {
         throw new NoSuchElementException();
       }
       Entry entry = chunks[chunk].entries[at++];
-      settle();
+      skipToCandidate();
       return entry;
     }
 
     /** Moves to the next candidate, or to an entry behind the prefix. */
-    private void settle() {
+    private void skipToCandidate() {
       while (chunk < chunks.length) {
         if (wanted != null) {
           at = chunks[chunk].candidate(wanted, at);

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.cache.entry;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.codec.ManagedFieldsCut;
+import dev.keelson.orchestrator.codec.ManagedFieldsStripper;
 import dev.keelson.orchestrator.value.frozen.FrozenTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,7 +32,7 @@ public final class Entry {
 
   /** If present, {@code text} is a delta against it. Other entries share it. */
   private final byte @Nullable [] base;
-  /** The JSON; as a delta or once it is {@link Cold}, fewer bytes than {@code length}. */
+  /** The JSON; as a delta or once it is {@link EntryCompression}, fewer bytes than {@code length}. */
   private volatile byte[] text;
 
   private volatile @Nullable WeakReference<ObjectNode> shared;
@@ -83,9 +83,9 @@ public final class Entry {
   public byte[] bytes() {
     byte[] held = text;
     if (base != null) {
-      return DeltaBase.restored(base, held, length);
+      return DeltaBase.applyDelta(base, held, length);
     }
-    return held.length == length ? held : Cold.unpacked(held, length);
+    return held.length == length ? held : EntryCompression.decompress(held, length);
   }
 
   /** Returns the length of the JSON in bytes. */
@@ -94,9 +94,9 @@ public final class Entry {
   }
 
   /** Compresses a large object that has not changed for a while, which makes reading it slower. */
-  public void cool() {
-    if (length >= Cold.BYTES_MIN && text.length == length) {
-      text = Cold.packed(text);
+  public void compress() {
+    if (length >= EntryCompression.BYTES_MIN && text.length == length) {
+      text = EntryCompression.compress(text);
     }
   }
 
@@ -140,7 +140,7 @@ public final class Entry {
   }
 
   /** Returns a copy that is stored as a delta; empty if it is not similar to {@code other}. */
-  Optional<Entry> against(DeltaBase other) {
+  Optional<Entry> asDeltaOf(DeltaBase other) {
     return other.delta(bytes()).map(delta -> new Entry(this, other.bytes(), delta));
   }
 
@@ -149,7 +149,7 @@ public final class Entry {
     WeakReference<ObjectNode> kept = shared;
     ObjectNode known = kept == null ? null : kept.get();
     if (known == null) {
-      known = FrozenTrees.parse(ManagedFieldsCut.ofObject(bytes()));
+      known = FrozenTrees.parse(ManagedFieldsStripper.stripObject(bytes()));
       shared = new WeakReference<>(known); // a race parses twice, nothing else
     }
     return known;
@@ -161,7 +161,7 @@ public final class Entry {
   }
 
   /** Parses the complete object into a frozen tree. */
-  public ObjectNode whole() {
+  public ObjectNode fullTree() {
     return FrozenTrees.parse(bytes());
   }
 
@@ -175,7 +175,7 @@ public final class Entry {
   }
 
   /** Returns a copy with another revision in its JSON, for a deletion. */
-  public Entry at(long otherRevision) {
+  public Entry withRevision(long otherRevision) {
     byte[] digits = Long.toString(otherRevision).getBytes(StandardCharsets.US_ASCII);
     byte[] bytes = bytes();
     int tail = revisionAt + Long.toString(revision).length();

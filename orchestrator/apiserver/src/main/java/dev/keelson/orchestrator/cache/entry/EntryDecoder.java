@@ -33,19 +33,19 @@ public final class EntryDecoder {
     try {
       MetadataScan scan = MetadataScan.of(toJson.apply(stored.value()));
       Entry entry = scan.entry(stored.key(), stored.revision());
-      return smallest(fields.equals(FieldReader.NONE) ? entry : entry.withFields(fields), scan.generateName());
+      return deltaEncode(fields.equals(FieldReader.NONE) ? entry : entry.withFields(fields), scan.generateName());
     } catch (UncheckedIOException | IllegalArgumentException broken) {
       throw new UnreadableObjectException(stored.toString(), broken);
     }
   }
 
   /** Stores the entry as a delta against an earlier object of its template, or else may make it the next base. */
-  private Entry smallest(Entry entry, String generateName) {
+  private Entry deltaEncode(Entry entry, String generateName) {
     if (entry.length() < DeltaBase.BYTES_MIN || entry.length() > DeltaBase.BYTES_MAX) {
       return entry;
     }
     int slot = Math.floorMod(generateName.hashCode(), BASES);
-    Optional<Entry> delta = Optional.ofNullable(bases.get(slot)).flatMap(entry::against);
+    Optional<Entry> delta = Optional.ofNullable(bases.get(slot)).flatMap(entry::asDeltaOf);
     if (delta.isEmpty() && (!generateName.isEmpty() || isSampled(entry))) {
       bases.set(slot, new DeltaBase(entry.bytes()));
     }

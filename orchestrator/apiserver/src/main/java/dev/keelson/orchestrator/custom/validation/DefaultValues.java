@@ -44,7 +44,7 @@ final class DefaultValues {
       visit(Subschemas.items(schema), within, action);
     }
     for (var name : schema.properties().keys()) {
-      boolean resourceField = embedded && Structure.RESOURCE_FIELDS.contains(name);
+      boolean resourceField = embedded && StructuralCheck.RESOURCE_FIELDS.contains(name);
       visit(schema.properties().key(name), within || resourceField, action);
     }
   }
@@ -63,7 +63,7 @@ final class DefaultValues {
       return value.valueStream().anyMatch(item -> hasUnknown(item, Subschemas.items(schema), open));
     }
     return value.properties().stream().anyMatch(member -> {
-      if (schema.xKubernetesEmbeddedResource() && Structure.RESOURCE_FIELDS.contains(member.getKey())) {
+      if (schema.xKubernetesEmbeddedResource() && StructuralCheck.RESOURCE_FIELDS.contains(member.getKey())) {
         return false;
       }
       var inner = Subschemas.member(schema, member.getKey());

@@ -39,7 +39,7 @@ final class Formats {
 
   static boolean accepts(String format, String text, Release release) {
     if (isName(format, release)) {
-      return (format.equals("k8s-short-name") ? Names.label(text) : Names.subdomain(text)).isEmpty();
+      return (format.equals("k8s-short-name") ? Names.labelErrors(text) : Names.subdomainErrors(text)).isEmpty();
     }
     return switch (format.replace("-", "")) {
       case "datetime" -> DATE_TIME.matcher(text).matches() && isDate(text.substring(0, 10));
@@ -49,9 +49,9 @@ final class Formats {
       case "uuid3" -> isUuid(text, "3");
       case "uuid4" -> isUuid(text, "4...[89abAB]");
       case "uuid5" -> isUuid(text, "5...[89abAB]");
-      case "ipv4" -> IpSyntax.address(text).isEmpty() && text.contains(".");
-      case "ipv6" -> IpSyntax.address(text).isEmpty() && text.contains(":");
-      case "cidr" -> IpSyntax.network(text).isEmpty();
+      case "ipv4" -> IpSyntax.addressErrors(text).isEmpty() && text.contains(".");
+      case "ipv6" -> IpSyntax.addressErrors(text).isEmpty() && text.contains(":");
+      case "cidr" -> IpSyntax.cidrErrors(text).isEmpty();
       case "mac" -> MAC.matcher(text).matches() && Set.of(12, 16, 40).contains(text.replaceAll("\\W", "").length());
       case "hostname" -> text.length() <= 255 && isHostname(List.of(text.split("\\.", -1)));
       case "email" -> EMAIL.matcher(text).matches();

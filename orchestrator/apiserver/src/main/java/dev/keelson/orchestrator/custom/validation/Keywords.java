@@ -15,8 +15,8 @@ final class Keywords {
   /** Other keywords at the root would relate the status to the rest of the object, which is written separately. */
   private static final List<String> WITH_STATUS = List.of("description", "type", "format", "title", "maximum",
       "exclusiveMaximum", "minimum", "exclusiveMinimum", "maxLength", "minLength", "pattern", "maxItems", "minItems",
-      "uniqueItems", "multipleOf", "required", "items", "properties", "externalDocs", "example", Structure.OPEN,
-      "x-kubernetes-validations");
+      "uniqueItems", "multipleOf", "required", "items", "properties", "externalDocs", "example",
+      StructuralCheck.PRESERVE_UNKNOWN, "x-kubernetes-validations");
 
   private Keywords() {}
 
@@ -25,27 +25,27 @@ final class Keywords {
    *
    * @param noDefault why it cannot have a default; empty if it can
    */
-  private record Place(boolean inResourceField, String noDefault) {}
+  private record Position(boolean inResourceField, String noDefault) {}
 
   static void check(JSONSchemaPropsField root) {
-    node(root, new Place(false, ""), true);
+    checkNode(root, new Position(false, ""), true);
   }
 
-  static void root(JSONSchemaPropsField root) {
+  static void checkRoot(JSONSchemaPropsField root) {
     if (root.nullable().flag()) {
       root.nullable().forbidden("nullable cannot be true at the root");
     }
   }
 
   /** Reports only the first problem, as Kubernetes does. */
-  static void rootWithStatus(JSONSchemaPropsField root) {
+  static void checkRootWithStatus(JSONSchemaPropsField root) {
     var condition = " at the root of the schema if the status subresource is enabled";
     boolean reference = root.id().present() || root.schema().present() || root.ref().present();
     if (!reference && !root.type().blank() && !root.type().is("object")) {
       root.type().invalid("only \"object\" is allowed as the type" + condition);
     } else if (!WITH_STATUS.containsAll(root.keys())) {
       var names = WITH_STATUS.stream().map(Keywords::goName).toList();
-      root.invalidWhole("only [" + String.join(" ", names) + "] fields are allowed" + condition);
+      root.invalidWithoutValue("only [" + String.join(" ", names) + "] fields are allowed" + condition);
     }
   }
 
@@ -56,14 +56,14 @@ final class Keywords {
   }
 
   /** Reports the first keyword that makes it pointless to check whether the schema is structural. */
-  static void supported(JSONSchemaPropsField root) {
+  static void checkSupported(JSONSchemaPropsField root) {
     Subschemas.all(root).flatMap(schema -> unsupported(schema).stream()).findFirst()
         .ifPresent(problem -> root.invalid("", problem));
   }
 
   private static Optional<String> unsupported(JSONSchemaPropsField schema) {
     if (schema.xKubernetesPreserveUnknownFields().is("false")) {
-      return Optional.of("internal error: '" + Structure.OPEN + "' must be true or undefined");
+      return Optional.of("internal error: '" + StructuralCheck.PRESERVE_UNKNOWN + "' must be true or undefined");
     }
     if (!schema.itemsField().items().isEmpty()) {
       return Optional.of("OpenAPIV3Schema 'items' must be a schema, but is an array");
@@ -73,14 +73,14 @@ final class Keywords {
         .map(keyword -> "OpenAPIV3Schema '" + keyword.replace("$schema", "schema") + "' is not supported");
   }
 
-  private static void node(JSONSchemaPropsField schema, Place place, boolean root) {
-    values(schema);
+  private static void checkNode(JSONSchemaPropsField schema, Position place, boolean root) {
+    checkValues(schema);
     ListTypes.check(schema);
     var rules = schema.xKubernetesValidations();
-    rules.forEach(RuleTexts::check);
+    rules.forEach(RuleFieldCheck::check);
     if (rules.stream().anyMatch(rule -> !rule.fieldPath().blank())
-        && schema.passes(value -> supported(JSONSchemaPropsField.of(value)))) {
-      rules.forEach(rule -> RuleTexts.checkTarget(rule, schema));
+        && schema.passes(value -> checkSupported(JSONSchemaPropsField.of(value)))) {
+      rules.forEach(rule -> RuleFieldCheck.checkTarget(rule, schema));
     }
     if (schema.defaultValue().present() && !place.noDefault().isEmpty()) {
       schema.defaultValue().forbidden("must not be set " + place.noDefault());
@@ -90,18 +90,18 @@ final class Keywords {
       schema.xKubernetesEmbeddedResource().forbidden("must not be used inside of resource meta");
     }
     for (var name : schema.properties().keys()) {
-      var inner = (root || embedded) && Structure.RESOURCE_FIELDS.contains(name)
-          ? new Place(true, root ? "in top-level " + name : place.noDefault()) : place;
-      node(schema.properties().key(name), inner, false);
+      var inner = (root || embedded) && StructuralCheck.RESOURCE_FIELDS.contains(name)
+          ? new Position(true, root ? "in top-level " + name : place.noDefault()) : place;
+      checkNode(schema.properties().key(name), inner, false);
     }
     for (var inner : Subschemas.unnamed(schema)) {
       boolean inMetadataMap = place.inResourceField() && inner.path().endsWith(".additionalProperties");
-      node(inner, inMetadataMap ? new Place(true, "inside additionalProperties applying to object metadata") : place,
-          false);
+      checkNode(inner, inMetadataMap ? new Position(true, "inside additionalProperties applying to object metadata")
+          : place, false);
     }
   }
 
-  private static void values(JSONSchemaPropsField schema) {
+  private static void checkValues(JSONSchemaPropsField schema) {
     var type = schema.type();
     if (!type.blank() && !TYPES.contains(type.text())) {
       type.unsupported(TYPES);

@@ -16,35 +16,35 @@ final class ListTypes {
   private ListTypes() {}
 
   static void check(JSONSchemaPropsField schema) {
-    marker(schema, schema.xKubernetesMapType(), "object", List.of("atomic", "granular"));
-    marker(schema, schema.xKubernetesListType(), "array", List.of("atomic", "set", "map"));
+    checkMarker(schema, schema.xKubernetesMapType(), "object", List.of("atomic", "granular"));
+    checkMarker(schema, schema.xKubernetesListType(), "array", List.of("atomic", "set", "map"));
     var type = schema.xKubernetesListType();
     var items = Subschemas.items(schema);
     if (type.is("map")) {
-      map(schema);
+      checkMapList(schema);
     } else if (!schema.xKubernetesListMapKeys().blank() && type.present()) {
       type.invalid("must be map if " + KEYS + " is non-empty");
     } else if (!schema.xKubernetesListMapKeys().blank()) {
       type.required("must be map if " + KEYS + " is non-empty");
     }
     if (type.is("set") && schema.type().is("array")) {
-      setItems(items);
+      checkSetItems(items);
     }
     if ((type.is("set") || type.is("map")) && items.nullable().flag()) {
       items.nullable().forbidden("cannot be nullable when " + LIST_TYPE + " is " + type.text());
     }
   }
 
-  private static void marker(JSONSchemaPropsField schema, FieldValue keyword, String type, List<String> values) {
+  private static void checkMarker(JSONSchemaPropsField schema, FieldValue keyword, String type, List<String> values) {
     if (keyword.present()) {
-      Structure.requireType(schema, type, keyword.fieldName() + " is specified");
+      StructuralCheck.requireType(schema, type, keyword.fieldName() + " is specified");
       if (!values.contains(keyword.text())) {
         keyword.unsupported(values);
       }
     }
   }
 
-  private static void setItems(JSONSchemaPropsField items) {
+  private static void checkSetItems(JSONSchemaPropsField items) {
     var detail = "must be atomic as item of a list with " + LIST_TYPE + "=set";
     var type = items.xKubernetesListType();
     if (items.type().is("array") && type.present() && !type.is("atomic")) {
@@ -54,7 +54,7 @@ final class ListTypes {
     }
   }
 
-  private static void map(JSONSchemaPropsField schema) {
+  private static void checkMapList(JSONSchemaPropsField schema) {
     var items = Subschemas.items(schema);
     var keys = schema.xKubernetesListMapKeys();
     if (keys.blank()) {
@@ -63,11 +63,11 @@ final class ListTypes {
     if (!items.present()) {
       items.required("must have a schema if " + LIST_TYPE + " is map");
     } else if (!items.node().isObject()) {
-      items.invalidWhole("must only have a single schema if " + LIST_TYPE + " is map");
+      items.invalidWithoutValue("must only have a single schema if " + LIST_TYPE + " is map");
     } else if (!items.type().is("object")) {
       items.type().invalid("must be object if parent array's " + LIST_TYPE + " is map");
     } else {
-      keyNames(keys, items.properties());
+      checkKeyNames(keys, items.properties());
     }
     var required = new HashSet<>(Values.texts(items.required()));
     for (var name : Values.texts(keys)) {
@@ -82,7 +82,7 @@ final class ListTypes {
     }
   }
 
-  private static void keyNames(FieldValue keys, MapField<JSONSchemaPropsField> properties) {
+  private static void checkKeyNames(FieldValue keys, MapField<JSONSchemaPropsField> properties) {
     var names = Values.texts(keys);
     if (!names.stream().allMatch(properties.node()::has)) {
       keys.invalid("entries must all be names of item properties");

@@ -15,25 +15,25 @@ public final class ObjectCheck {
   private static final Set<String> BLOCKING = Set.of("FieldValueNotSupported", "FieldValueRequired",
       "FieldValueTooLong", "FieldValueTooMany", "FieldValueTypeInvalid");
 
-  private final SchemaCheck form;
+  private final SchemaCheck schemaCheck;
   private final Optional<ObjectRules> rules;
 
   public ObjectCheck(JSONSchemaProps schema, Release release) {
-    this.form = new SchemaCheck(schema, release);
-    this.rules = ObjectRules.any(schema) ? Optional.of(new ObjectRules(schema, release)) : Optional.empty();
+    this.schemaCheck = new SchemaCheck(schema, release);
+    this.rules = ObjectRules.hasRules(schema) ? Optional.of(new ObjectRules(schema, release)) : Optional.empty();
   }
 
   /** Validates an object; {@code old} is missing when the object is new. */
   public List<FieldError> errors(JsonNode object, JsonNode old) {
-    return withRules(form.errors(object, old), object, old);
+    return withRules(schemaCheck.errors(object, old), object, old);
   }
 
   public List<FieldError> statusErrors(JsonNode object, JsonNode old) {
-    return withRules(form.statusErrors(object, old), object, old);
+    return withRules(schemaCheck.statusErrors(object, old), object, old);
   }
 
-  private List<FieldError> withRules(List<FieldError> ofStructure, JsonNode object, JsonNode old) {
-    var errors = new ArrayList<>(ofStructure);
+  private List<FieldError> withRules(List<FieldError> schemaErrors, JsonNode object, JsonNode old) {
+    var errors = new ArrayList<>(schemaErrors);
     if (rules.isPresent()) {
       if (errors.stream().map(FieldError::reason).anyMatch(BLOCKING::contains)) {
         errors.add(FieldError.invalid("<nil>", "null", "some validation rules were not checked because the object was"

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.keelson.orchestrator.cel.BadExpression;
 import dev.keelson.orchestrator.cel.Budget;
+import dev.keelson.orchestrator.cel.CelEnvironment;
 import dev.keelson.orchestrator.cel.Expression;
-import dev.keelson.orchestrator.cel.Language;
 import dev.keelson.orchestrator.cel.Values;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.FieldError;
@@ -32,7 +32,7 @@ public final class ObjectRules {
 
   /** Built lazily and only once, because that is slow. */
   private static final class Shared {
-    static final Language LANGUAGE = new Language(Set.of(SELF, OLD));
+    static final CelEnvironment LANGUAGE = new CelEnvironment(Set.of(SELF, OLD));
   }
 
   public ObjectRules(JSONSchemaProps schema, Release release) {
@@ -41,10 +41,10 @@ public final class ObjectRules {
   }
 
   /** Whether a schema has rules anywhere. */
-  public static boolean any(JSONSchemaProps schema) {
+  public static boolean hasRules(JSONSchemaProps schema) {
     return schema.isPresent() && (schema.hasXKubernetesValidations()
-        || schema.properties().values().stream().anyMatch(ObjectRules::any)
-        || any(Subschemas.items(schema)) || any(Subschemas.values(schema)));
+        || schema.properties().values().stream().anyMatch(ObjectRules::hasRules)
+        || hasRules(Subschemas.items(schema)) || hasRules(Subschemas.values(schema)));
   }
 
   /** Returns an error for each rule that the object violates; {@code old} is missing when the object is new. */
@@ -62,15 +62,15 @@ public final class ObjectRules {
       if (findings.budget().isSpent()) {
         return;
       }
-      broken(path, value, old, schema, rule, findings.budget()).ifPresent(findings.errors()::add);
+      evaluateRule(path, value, old, schema, rule, findings.budget()).ifPresent(findings.errors()::add);
     }
     var prefix = path.isEmpty() ? "" : path + ".";
     for (var member : value.properties()) {
       var name = member.getKey();
       var inner = Subschemas.member(schema, name);
       if (inner.isPresent()) {
-        var place = schema.properties().containsKey(name) ? prefix + name : path + "[" + name + "]";
-        check(place, member.getValue(), old.path(name), inner, findings);
+        var childPath = schema.properties().containsKey(name) ? prefix + name : path + "[" + name + "]";
+        check(childPath, member.getValue(), old.path(name), inner, findings);
       }
     }
     boolean kept = value.isArray() && Trees.same(value, old);
@@ -80,7 +80,7 @@ public final class ObjectRules {
     }
   }
 
-  private Optional<FieldError> broken(
+  private Optional<FieldError> evaluateRule(
       String path, JsonNode value, JsonNode before, JSONSchemaProps schema, ValidationRule rule, Budget budget) {
     if (value.isNull()) {
       return Optional.empty(); // only the parent's rules can check a null
@@ -88,21 +88,22 @@ public final class ObjectRules {
     var old = before.isNull() ? NOTHING : before;
     try {
       var expression = compiled(rule.rule());
-      boolean free = rule.optionalOldSelf().orElse(false);
+      boolean oldSelfIsOptional = rule.optionalOldSelf().orElse(false);
       // A transition rule needs an old value. Any other rule is skipped for an unchanged value (ratcheting).
-      if (expression.mentions(OLD) ? old.isMissingNode() && !free : Correlation.isUnchanged(value, old, schema)) {
+      if (expression.mentions(OLD) ? old.isMissingNode() && !oldSelfIsOptional
+          : Correlation.isUnchanged(value, old, schema)) {
         return Optional.empty();
       }
       var variables = new HashMap<String, Object>();
       variables.put(SELF, Values.of(value, schema));
-      variables.put(OLD, free ? Optional.of(old).filter(there -> !there.isMissingNode())
-          .map(there -> Values.of(there, schema)) : Values.of(old, schema));
-      return expression.holds(variables, budget) ? Optional.empty()
+      variables.put(OLD, oldSelfIsOptional ? Optional.of(old).filter(oldValue -> !oldValue.isMissingNode())
+          .map(oldValue -> Values.of(oldValue, schema)) : Values.of(old, schema));
+      return expression.isTrue(variables, budget) ? Optional.empty()
           : Optional.of(
               error(path, value, schema, rule,
                   evaluatedMessage(rule, variables, budget).orElseGet(() -> message(rule))));
     } catch (Budget.Spent spent) {
-      budget.end();
+      budget.exhaust();
       return Optional.of(invalid(path, schema, spent.text(message(rule))));
     } catch (BadExpression wrong) {
       return Optional.of(invalid(path, schema, wrong.text() + " evaluating rule: " + message(rule)));
@@ -114,20 +115,20 @@ public final class ObjectRules {
   }
 
   private FieldError error(String path, JsonNode value, JSONSchemaProps schema, ValidationRule rule, String message) {
-    var place = FieldPaths.inError(path, rule.fieldPath(), schema);
+    var childPath = FieldPaths.inError(path, rule.fieldPath(), schema);
     return switch (rule.reason()) {
-      case FIELD_VALUE_FORBIDDEN -> FieldError.forbidden(place, message);
-      case FIELD_VALUE_REQUIRED -> FieldError.required(place, message);
+      case FIELD_VALUE_FORBIDDEN -> FieldError.forbidden(childPath, message);
+      case FIELD_VALUE_REQUIRED -> FieldError.required(childPath, message);
       case FIELD_VALUE_DUPLICATE -> {
-        var error = violated(place, value, schema, message);
-        yield new FieldError(place, "FieldValueDuplicate", error.body().replaceFirst("Invalid", "Duplicate"));
+        var error = violation(childPath, value, schema, message);
+        yield new FieldError(childPath, "FieldValueDuplicate", error.body().replaceFirst("Invalid", "Duplicate"));
       }
-      default -> violated(place, value, schema, message);
+      default -> violation(childPath, value, schema, message);
     };
   }
 
   /** Since 1.35, Kubernetes shows a scalar itself, and nothing of an object or list. */
-  private FieldError violated(String path, JsonNode value, JSONSchemaProps schema, String message) {
+  private FieldError violation(String path, JsonNode value, JSONSchemaProps schema, String message) {
     if (!release.atLeast(Release.V1_35)) {
       return invalid(path, schema, message);
     }

@@ -13,12 +13,12 @@ import java.util.List;
 /** Validates values against one schema. Thread-safe. */
 public final class SchemaCheck {
   private final JSONSchemaProps schema;
-  private final Texts texts;
+  private final StringCheck texts;
   private final Release release;
 
   public SchemaCheck(JSONSchemaProps schema, Release release) {
     this.release = release;
-    this.texts = new Texts(release);
+    this.texts = new StringCheck(release);
     this.schema = schema;
   }
 
@@ -39,7 +39,8 @@ public final class SchemaCheck {
     var errors = new ArrayList<FieldError>();
     var inner = schema.properties().getOrZero("status");
     if (object.has("status") && inner.isPresent()) {
-      errors("", object.path("status"), old.path("status"), inner).stream().map(Wording::inStatus).forEach(errors::add);
+      errors("", object.path("status"), old.path("status"), inner).stream().map(SchemaErrors::inStatus)
+          .forEach(errors::add);
     }
     return withExtensions(errors, object, old);
   }
@@ -69,7 +70,7 @@ public final class SchemaCheck {
   private Extension embedded(List<FieldError> errors) {
     return (path, value, inner) -> {
       if (value.isObject() && inner.xKubernetesEmbeddedResource()) {
-        Embedded.check(path.isEmpty() ? "" : path + ".", value, errors, release);
+        EmbeddedResources.check(path.isEmpty() ? "" : path + ".", value, errors, release);
       }
     };
   }
@@ -118,23 +119,24 @@ public final class SchemaCheck {
       Types.mismatch(path, value, schema).ifPresent(errors::add);
     }
     if (schema.hasEnum() && schema.enumValue().stream().noneMatch(allowed -> Types.same(allowed, value))) {
-      errors.add(Wording.notSupported(path, value, schema.enumValue()));
+      errors.add(SchemaErrors.notSupported(path, value, schema.enumValue()));
     }
     switch (value.getNodeType()) {
       case STRING -> texts.check(path, value.textValue(), schema, errors);
-      case NUMBER -> Amounts.check(path, value, schema, errors, release);
-      case OBJECT -> members(path, value, old, schema, errors);
-      case ARRAY -> items(path, value, old, schema, errors);
+      case NUMBER -> NumberBounds.check(path, value, schema, errors, release);
+      case OBJECT -> checkMembers(path, value, old, schema, errors);
+      case ARRAY -> checkItems(path, value, old, schema, errors);
       case BOOLEAN, NULL, MISSING, POJO, BINARY -> { }
     }
     if (!value.isNull()) {
-      alternatives(path, value, schema, errors);
+      checkAlternatives(path, value, schema, errors);
     }
     return errors;
   }
 
-  private void members(String path, JsonNode object, JsonNode old, JSONSchemaProps schema, List<FieldError> errors) {
-    Sizes.members(path, object.size(), schema, errors);
+  private void checkMembers(String path, JsonNode object, JsonNode old, JSONSchemaProps schema,
+      List<FieldError> errors) {
+    Sizes.checkPropertyCount(path, object.size(), schema, errors);
     var prefix = path.isEmpty() ? "" : path + ".";
     for (var name : schema.required()) {
       if (!object.has(name)) {
@@ -150,8 +152,8 @@ public final class SchemaCheck {
     }
   }
 
-  private void items(String path, JsonNode list, JsonNode old, JSONSchemaProps schema, List<FieldError> errors) {
-    Sizes.items(path, list.size(), schema, errors);
+  private void checkItems(String path, JsonNode list, JsonNode old, JSONSchemaProps schema, List<FieldError> errors) {
+    Sizes.checkItemCount(path, list.size(), schema, errors);
     var inner = Subschemas.items(schema);
     for (int i = 0; inner.isPresent() && i < list.size() && errors.size() < FieldError.REPORTED_MAX; i++) {
       var before = Correlation.counterpart(list.get(i), old, schema);
@@ -159,15 +161,15 @@ public final class SchemaCheck {
     }
   }
 
-  private void alternatives(String path, JsonNode value, JSONSchemaProps schema, List<FieldError> errors) {
+  private void checkAlternatives(String path, JsonNode value, JSONSchemaProps schema, List<FieldError> errors) {
     if (schema.hasAnyOf()) {
-      anyOf(path, value, schema.anyOf(), errors);
+      checkAnyOf(path, value, schema.anyOf(), errors);
     }
     if (schema.hasOneOf()) {
       var tried = schema.oneOf().stream().map(each -> errors(path, value, each)).toList();
       long valid = tried.stream().filter(List::isEmpty).count();
       if (valid != 1) {
-        errors.add(Wording.whole(path, "must validate one and only one schema (oneOf). "
+        errors.add(SchemaErrors.withoutPath(path, "must validate one and only one schema (oneOf). "
             + (valid == 0 ? "Found none valid" : "Found " + valid + " valid alternatives")));
       }
       if (valid == 0) {
@@ -177,16 +179,16 @@ public final class SchemaCheck {
     if (schema.hasAllOf()) {
       var wrong = schema.allOf().stream().flatMap(each -> errors(path, value, each).stream()).toList();
       if (!wrong.isEmpty()) {
-        errors.add(Wording.whole(path, "must validate all the schemas (allOf)"));
+        errors.add(SchemaErrors.withoutPath(path, "must validate all the schemas (allOf)"));
         errors.addAll(wrong);
       }
     }
     if (schema.hasNot() && errors(path, value, schema.not()).isEmpty()) {
-      errors.add(Wording.whole(path, "must not validate the schema (not)"));
+      errors.add(SchemaErrors.withoutPath(path, "must not validate the schema (not)"));
     }
   }
 
-  private void anyOf(String path, JsonNode value, List<JSONSchemaProps> schemas, List<FieldError> errors) {
+  private void checkAnyOf(String path, JsonNode value, List<JSONSchemaProps> schemas, List<FieldError> errors) {
     var tried = new ArrayList<List<FieldError>>();
     for (var schema : schemas) {
       tried.add(errors(path, value, schema));
@@ -194,7 +196,7 @@ public final class SchemaCheck {
         return;
       }
     }
-    errors.add(Wording.whole(path, "must validate at least one schema (anyOf)"));
+    errors.add(SchemaErrors.withoutPath(path, "must validate at least one schema (anyOf)"));
     errors.addAll(closest(tried));
   }
 

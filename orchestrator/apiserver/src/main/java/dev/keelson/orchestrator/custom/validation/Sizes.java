@@ -10,11 +10,11 @@ import java.util.OptionalLong;
 final class Sizes {
   private Sizes() {}
 
-  static void items(String path, int size, JSONSchemaProps schema, List<FieldError> errors) {
+  static void checkItemCount(String path, int size, JSONSchemaProps schema, List<FieldError> errors) {
     check(path, size, schema.minItems(), schema.maxItems(), "items", errors);
   }
 
-  static void members(String path, int size, JSONSchemaProps schema, List<FieldError> errors) {
+  static void checkPropertyCount(String path, int size, JSONSchemaProps schema, List<FieldError> errors) {
     check(path, size, schema.minProperties(), schema.maxProperties(), "properties", errors);
   }
 
@@ -26,7 +26,7 @@ final class Sizes {
     }
     long least = min.orElse(0);
     if (size < least) {
-      errors.add(Wording.invalid(path, IntNode.valueOf(size), "should have at least " + least + " " + noun));
+      errors.add(SchemaErrors.invalid(path, IntNode.valueOf(size), "should have at least " + least + " " + noun));
     }
   }
 }

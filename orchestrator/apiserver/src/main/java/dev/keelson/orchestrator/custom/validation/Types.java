@@ -18,7 +18,7 @@ final class Types {
     boolean fits = wanted.isEmpty() || wanted.equals(type)
         || (wanted.equals("number") && type.equals("integer"))
         || (wanted.equals("integer,string") && wanted.contains(type));
-    return fits ? Optional.empty() : Optional.of(Wording.type(path, type, wanted));
+    return fits ? Optional.empty() : Optional.of(SchemaErrors.type(path, type, wanted));
   }
 
   private static String of(JsonNode value) {

@@ -20,12 +20,12 @@ public final class UnrecognizedFormats {
   /** Returns one warning for each unknown format that the old CRD, which may be absent, does not have. */
   public static List<String> warnings(
       CustomResourceDefinition definition, CustomResourceDefinition old, Release release) {
-    var formats = in(definition, release);
-    formats.removeAll(in(old, release));
+    var formats = unknownFormats(definition, release);
+    formats.removeAll(unknownFormats(old, release));
     return formats.stream().map(format -> "unrecognized format " + GoQuote.quote(format)).toList();
   }
 
-  private static Set<String> in(CustomResourceDefinition definition, Release release) {
+  private static Set<String> unknownFormats(CustomResourceDefinition definition, Release release) {
     var found = new LinkedHashSet<String>();
     definition.spec().versions().forEach(version -> collect(version.schema().openAPIV3Schema(), found, release));
     return found;

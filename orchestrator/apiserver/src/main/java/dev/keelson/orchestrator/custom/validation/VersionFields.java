@@ -19,28 +19,28 @@ final class VersionFields {
 
   private VersionFields() {}
 
-  static void scale(CustomResourceDefinitionVersionField version) {
+  static void checkScale(CustomResourceDefinitionVersionField version) {
     var scale = version.subresources().scale();
     if (!scale.present()) {
       return;
     }
-    pathUnder(".spec", scale.specReplicasPath());
-    pathUnder(".status", scale.statusReplicasPath());
+    requirePathUnder(".spec", scale.specReplicasPath());
+    requirePathUnder(".status", scale.statusReplicasPath());
     var selector = scale.labelSelectorPath();
-    if (!selector.blank() && isPath(selector)
+    if (!selector.blank() && checkPath(selector)
         && !selector.text().startsWith(".spec.") && !selector.text().startsWith(".status.")) {
       selector.invalid("should be a json path under either .spec or .status");
     }
   }
 
-  private static void pathUnder(String parent, FieldValue path) {
-    if (isPath(path) && !path.text().startsWith(parent + ".")) {
+  private static void requirePathUnder(String parent, FieldValue path) {
+    if (checkPath(path) && !path.text().startsWith(parent + ".")) {
       path.invalid("should be a json path under " + parent);
     }
   }
 
   /** Whether the value starts like a JSON path. Records a validation error if it does not. */
-  private static boolean isPath(FieldValue path) {
+  private static boolean checkPath(FieldValue path) {
     if (path.blank()) {
       path.required("");
     } else if (!path.text().startsWith(".")) {
@@ -49,7 +49,7 @@ final class VersionFields {
     return path.text().startsWith(".");
   }
 
-  static void columns(CustomResourceDefinitionVersionField version) {
+  static void checkColumns(CustomResourceDefinitionVersionField version) {
     for (var column : version.additionalPrinterColumns()) {
       Values.requiredText(column.name());
       var type = column.type();
@@ -61,7 +61,7 @@ final class VersionFields {
       if (!column.format().blank() && !COLUMN_FORMATS.contains(column.format().text())) {
         column.format().invalid(oneOf(COLUMN_FORMATS));
       }
-      isPath(column.misspelled("JSONPath").with(column.jsonPath().node()));
+      checkPath(column.pseudoField("JSONPath").with(column.jsonPath().node()));
     }
   }
 
@@ -69,7 +69,7 @@ final class VersionFields {
     return "must be one of " + String.join(",", values);
   }
 
-  static void selectable(CustomResourceDefinitionVersionField version) {
+  static void checkSelectable(CustomResourceDefinitionVersionField version) {
     var fields = version.selectableFields();
     var schema = version.schema().openAPIV3Schema();
     if (fields.blank()) {
@@ -80,11 +80,11 @@ final class VersionFields {
           : "may only be set when `version.schema.openAPIV3Schema` is not included");
       return;
     }
-    Keywords.supported(schema);
+    Keywords.checkSupported(schema);
     var seen = new HashSet<String>();
     for (var field : fields) {
       var path = field.jsonPath();
-      if (isSelectable(path, schema) && !seen.add(path.text())) {
+      if (checkSelectablePath(path, schema) && !seen.add(path.text())) {
         path.duplicate();
       }
     }
@@ -94,7 +94,7 @@ final class VersionFields {
   }
 
   /** Returns whether the field exists; whatever is wrong with it is reported. */
-  private static boolean isSelectable(FieldValue path, JSONSchemaPropsField schema) {
+  private static boolean checkSelectablePath(FieldValue path, JSONSchemaPropsField schema) {
     if (path.blank()) {
       path.required("");
       return false;

@@ -3,7 +3,7 @@
  * validates these schemas themselves.
  *
  * <p>Start at {@link dev.keelson.orchestrator.custom.validation.ObjectCheck} or
- * {@link dev.keelson.orchestrator.custom.validation.DefinitionCheck}. Any thread may validate: only compiled
+ * {@link dev.keelson.orchestrator.custom.validation.CrdVersionCheck}. Any thread may validate: only compiled
  * expressions and patterns are kept, in concurrent maps.
  *
  * <p>Must not know: how a CRD is served, HTTP, storage.

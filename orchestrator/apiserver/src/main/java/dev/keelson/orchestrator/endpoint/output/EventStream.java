@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.endpoint.output;
 
 import dev.keelson.orchestrator.call.ApiCall;
-import dev.keelson.orchestrator.call.TextSocket;
-import dev.keelson.serving.http.PacedStream;
+import dev.keelson.orchestrator.call.WebSocketResponse;
+import dev.keelson.serving.http.BlockingResponseStream;
 import java.io.IOException;
 import java.util.List;
 
@@ -14,17 +14,17 @@ public interface EventStream {
   void end();
 
   /** Starts a streamed or WebSocket response. {@code disconnected} runs when the client has disconnected. */
-  static EventStream open(ApiCall call, EventForm form, JoinedLines joined, Runnable disconnected) {
-    if (TextSocket.isWanted(call.http())) {
+  static EventStream open(ApiCall call, EventEncoding form, JoinedLines joined, Runnable disconnected) {
+    if (WebSocketResponse.wantsUpgrade(call.http())) {
       return new Messages(call.socket(disconnected), form);
     }
-    var stream = new PacedStream(call.begin(200, form.contentType()));
+    var stream = new BlockingResponseStream(call.begin(200, form.contentType()));
     stream.onDisconnect(disconnected);
     return new Lines(stream, joined);
   }
 
   /** Sends the events in a streamed HTTP response. */
-  record Lines(PacedStream stream, JoinedLines joined) implements EventStream {
+  record Lines(BlockingResponseStream stream, JoinedLines joined) implements EventStream {
     @Override
     public void write(List<byte[]> lines) throws InterruptedException {
       stream.write(joined.join(lines));
@@ -37,7 +37,7 @@ public interface EventStream {
   }
 
   /** Sends a WebSocket message for each event, as browsers and some Java clients expect. */
-  record Messages(TextSocket socket, EventForm form) implements EventStream {
+  record Messages(WebSocketResponse socket, EventEncoding form) implements EventStream {
     @Override
     public void write(List<byte[]> lines) {
       try {

@@ -9,26 +9,26 @@ import org.jspecify.annotations.Nullable;
  * result: with a thousand watchers, copying would cost more than everything else done for an event. Thread-safe.
  */
 public final class JoinedLines {
-  private static final class Piece {
+  private static final class Batch {
     private final List<byte[]> lines;
     private final byte[] joined;
 
-    Piece(List<byte[]> lines) {
+    Batch(List<byte[]> lines) {
       this.lines = List.copyOf(lines);
       this.joined = concatenated(lines);
     }
   }
 
-  private final AtomicReference<@Nullable Piece> last = new AtomicReference<>();
+  private final AtomicReference<@Nullable Batch> last = new AtomicReference<>();
 
   /** Returns the concatenated events, which the caller must not modify. */
   byte[] join(List<byte[]> lines) {
     if (lines.size() == 1) {
       return lines.getFirst();
     }
-    Piece known = last.get();
+    Batch known = last.get();
     if (known == null || !known.lines.equals(lines)) { // compares the arrays by identity
-      known = new Piece(lines);
+      known = new Batch(lines);
       last.set(known); // a race joins twice, nothing else
     }
     return known.joined;

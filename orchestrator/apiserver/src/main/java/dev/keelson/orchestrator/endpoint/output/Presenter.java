@@ -10,16 +10,16 @@ import dev.keelson.orchestrator.cache.query.Listing;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.call.InProcessCall;
 import dev.keelson.orchestrator.codec.encode.JsonText;
-import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.kind.BuiltInKind;
 import dev.keelson.orchestrator.object.Metadata;
-import dev.keelson.orchestrator.request.Acceptance;
-import dev.keelson.orchestrator.request.Acceptance.Encoding;
-import dev.keelson.orchestrator.request.Acceptance.Form;
+import dev.keelson.orchestrator.request.ResponseFormat;
+import dev.keelson.orchestrator.request.ResponseFormat.Encoding;
+import dev.keelson.orchestrator.request.ResponseFormat.Form;
 import dev.keelson.orchestrator.resource.Resource;
-import dev.keelson.orchestrator.table.Partial;
-import dev.keelson.orchestrator.table.Tables;
-import dev.keelson.orchestrator.table.Tables.Include;
+import dev.keelson.orchestrator.table.PartialMetadata;
+import dev.keelson.orchestrator.table.TableConverter;
+import dev.keelson.orchestrator.table.TableConverter.Include;
 import dev.keelson.orchestrator.types.meta.v1.ListMeta;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -44,15 +44,15 @@ public final class Presenter {
   }
 
   /** Responds with one object, which is given in its stored version. */
-  public void one(ApiCall call, Served served, int status, ObjectNode stored) {
-    call.reply(status, form(call, served, served.acceptance(call).form(), stored));
+  public void replyObject(ApiCall call, ServedVersion served, int status, ObjectNode stored) {
+    call.reply(status, toForm(call, served, served.acceptance(call).form(), stored));
   }
 
   /** Responds with a cached object, without parsing it if the client's format allows that. */
-  public void entry(ApiCall call, Served served, Entry entry) {
+  public void replyEntry(ApiCall call, ServedVersion served, Entry entry) {
     var acceptance = served.acceptance(call);
-    if (!isPlain(acceptance, served) || AuditContext.current().records(AuditLevel.REQUEST_RESPONSE)) {
-      one(call, served, 200, entry.tree());
+    if (!canSendAsCached(acceptance, served) || AuditContext.current().records(AuditLevel.REQUEST_RESPONSE)) {
+      replyObject(call, served, 200, entry.tree());
     } else if (acceptance.encoding() == Encoding.PROTOBUF) {
       call.replyBytes(200, acceptance.contentType(), new EntryMessages(served.resource()).enveloped(entry));
     } else {
@@ -61,18 +61,18 @@ public final class Presenter {
   }
 
   /** Converts an object from its stored version to the version and form that the client requests. */
-  public JsonNode form(ApiCall call, Served served, Form form, ObjectNode stored) {
+  public JsonNode toForm(ApiCall call, ServedVersion served, Form form, ObjectNode stored) {
     var object = served.fromStored(stored);
     return switch (form) {
       case WHOLE -> object;
-      case TABLE -> table(call, served, List.of(object), version(object));
-      case METADATA -> Partial.of(object);
+      case TABLE -> table(call, served, List.of(object), tableMetadata(object));
+      case METADATA -> PartialMetadata.of(object);
     };
   }
 
-  public void list(ApiCall call, Served served, Listing listing) {
+  public void list(ApiCall call, ServedVersion served, Listing listing) {
     var acceptance = served.acceptance(call);
-    if (isPlain(acceptance, served)) {
+    if (canSendAsCached(acceptance, served)) {
       if (AuditContext.current().records(AuditLevel.REQUEST_RESPONSE)) {
         audit(call, served, listing);
       } else if (call.http() instanceof InProcessCall local && local.takesSharedTrees()) {
@@ -90,7 +90,7 @@ public final class Presenter {
     call.reply(200, bounded.of(listing.items()));
   }
 
-  private void audit(ApiCall call, Served served, Listing listing) {
+  private void audit(ApiCall call, ServedVersion served, Listing listing) {
     var entries = new ArrayList<Entry>();
     long bytes = 0;
     for (var entry : listing.items()) {
@@ -106,28 +106,28 @@ public final class Presenter {
   }
 
   /** Builds a list or table from objects that are already in the client's version. */
-  public JsonNode list(ApiCall call, Served served, Form form, ObjectNode metadata, List<ObjectNode> objects) {
+  public JsonNode list(ApiCall call, ServedVersion served, Form form, ObjectNode metadata, List<ObjectNode> objects) {
     if (form == Form.TABLE) {
       return table(call, served, objects, metadata);
     }
     boolean partial = form == Form.METADATA;
     var list = JsonNodeFactory.instance.objectNode()
         .put("kind", partial ? "PartialObjectMetadataList" : served.resource().listKind())
-        .put("apiVersion", partial ? Partial.VERSION : served.resource().version().toString());
+        .put("apiVersion", partial ? PartialMetadata.VERSION : served.resource().version().toString());
     list.set("metadata", metadata);
     var items = list.putArray("items");
     for (var object : objects) {
-      items.add(partial ? Partial.of(object) : item(served, object));
+      items.add(partial ? PartialMetadata.of(object) : item(served, object));
     }
     return list;
   }
 
   /** As in Kubernetes, list items omit kind and apiVersion, except for custom resources. */
-  private static JsonNode item(Served served, ObjectNode object) {
+  private static JsonNode item(ServedVersion served, ObjectNode object) {
     return served.resource().isCustom() ? object : object.without(List.of("kind", "apiVersion"));
   }
 
-  private ObjectNode table(ApiCall call, Served served, List<ObjectNode> objects, JsonNode metadata) {
+  private ObjectNode table(ApiCall call, ServedVersion served, List<ObjectNode> objects, JsonNode metadata) {
     var include = switch (call.query().text("includeObject")) {
       case "None" -> Include.NONE;
       case "Object" -> Include.OBJECT;
@@ -137,13 +137,13 @@ public final class Presenter {
         .table(metadata, objects, include, clock.instant());
   }
 
-  private static Tables tables(Resource resource) {
-    return resource.custom().map(custom -> Tables.custom(custom.printerColumns()))
+  private static TableConverter tables(Resource resource) {
+    return resource.custom().map(custom -> TableConverter.custom(custom.printerColumns()))
         .orElseGet(() -> BuiltInKind.of(resource).table());
   }
 
   /** Returns the metadata of a table with a single object. */
-  private static ObjectNode version(ObjectNode object) {
+  private static ObjectNode tableMetadata(ObjectNode object) {
     return ListMeta.empty().setResourceVersion(Metadata.resourceVersion(object)).tree();
   }
 
@@ -154,7 +154,7 @@ public final class Presenter {
     return metadata.tree();
   }
 
-  private static void stream(ApiCall call, Served served, Acceptance acceptance, Listing listing) {
+  private static void stream(ApiCall call, ServedVersion served, ResponseFormat acceptance, Listing listing) {
     Body body = body(served.resource(), acceptance, listing); // may fail, so it precedes the response
     try (var out = call.stream(200, acceptance.contentType())) {
       body.write(out);
@@ -164,14 +164,14 @@ public final class Presenter {
     }
   }
 
-  private static Body body(Resource resource, Acceptance acceptance, Listing listing) {
+  private static Body body(Resource resource, ResponseFormat acceptance, Listing listing) {
     if (acceptance.encoding() == Encoding.PROTOBUF) {
-      return new ListMessage(resource, metadata(listing), listing.items())::write;
+      return new ProtobufListWriter(resource, metadata(listing), listing.items())::write;
     }
-    return out -> new ListBytes(resource, metadata(listing)).write(listing.items(), out);
+    return out -> new JsonListWriter(resource, metadata(listing)).write(listing.items(), out);
   }
 
-  private static boolean isPlain(Acceptance acceptance, Served served) {
+  private static boolean canSendAsCached(ResponseFormat acceptance, ServedVersion served) {
     boolean plain = switch (acceptance.encoding()) {
       case JSON -> !acceptance.pretty();
       case PROTOBUF -> true;

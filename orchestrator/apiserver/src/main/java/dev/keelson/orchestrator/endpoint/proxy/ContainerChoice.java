@@ -10,25 +10,25 @@ import java.util.stream.Stream;
 final class ContainerChoice {
   private ContainerChoice() {}
 
-  /** @param asked the requested container; may be empty if the pod has only one */
-  static String of(Pod pod, String asked) {
+  /** @param requested the requested container; may be empty if the pod has only one */
+  static String of(Pod pod, String requested) {
     var spec = pod.spec();
-    if (!asked.isEmpty()) {
+    if (!requested.isEmpty()) {
       if (Stream.of(spec.containers(), spec.initContainers(), spec.ephemeralContainers())
-          .allMatch(containers -> containers.find(asked).isEmpty())) {
-        throw Refusals.badRequest("container " + asked + " is not valid for pod " + pod.name());
+          .allMatch(containers -> containers.find(requested).isEmpty())) {
+        throw Refusals.badRequest("container " + requested + " is not valid for pod " + pod.name());
       }
-      return asked;
+      return requested;
     }
-    var usual = names(spec.containers());
-    if (usual.size() == 1) {
-      return usual.getFirst();
+    var regular = names(spec.containers());
+    if (regular.size() == 1) {
+      return regular.getFirst();
     }
     var text = new StringBuilder("a container name must be specified for pod ").append(pod.name());
-    text.append(", choose one of: ").append(list(usual));
-    var first = names(spec.initContainers());
-    if (!first.isEmpty()) {
-      text.append(" or one of the init containers: ").append(list(first));
+    text.append(", choose one of: ").append(list(regular));
+    var initNames = names(spec.initContainers());
+    if (!initNames.isEmpty()) {
+      text.append(" or one of the init containers: ").append(list(initNames));
     }
     throw Refusals.badRequest(text.toString());
   }

@@ -33,13 +33,13 @@ public final class NodeDestinations {
   Destination proxied(ProxyName node, String target) {
     var object = find(node.name());
     var status = object.status();
-    var backend = node.port().isEmpty() || number(node.port()) == agentPort(status)
+    var backend = node.port().isEmpty() || parsePort(node.port()) == agentPort(status)
         ? agent(node.name(), object, Role.PROXIED_AGENT)
-        : new Backend(Role.POD, node.secure(), address(status), number(node.port()));
+        : new Backend(Role.POD, node.secure(), address(status), parsePort(node.port()));
     return new Destination(backend, target);
   }
 
-  private static int number(String port) {
+  private static int parsePort(String port) {
     if (!port.matches("[1-9]\\d{0,4}") || Integer.parseInt(port) > PORT_MAX) {
       throw Refusals.badRequest("invalid port \"" + port + "\": give a number from 1 to " + PORT_MAX);
     }
@@ -47,7 +47,7 @@ public final class NodeDestinations {
   }
 
   private Node find(String node) {
-    return lookup.sure(Node.TYPE, "", node).orElseThrow(() -> Refusals.notFound("", "nodes", node));
+    return lookup.findOrRead(Node.TYPE, "", node).orElseThrow(() -> Refusals.notFound("", "nodes", node));
   }
 
   /** Returns the agent's port; negative if the agent does not listen. */

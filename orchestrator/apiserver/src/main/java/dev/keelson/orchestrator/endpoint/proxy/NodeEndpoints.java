@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.endpoint.proxy;
 
 import dev.keelson.orchestrator.call.ApiCall;
-import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.relay.Relay;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -29,7 +29,7 @@ public final class NodeEndpoints {
   }
 
   /** Streams a container's log, which is empty while the pod is not scheduled. */
-  public void log(ApiCall call, Served served) {
+  public void log(ApiCall call, ServedVersion served) {
     var pod = pod(call, served);
     var container = ContainerChoice.of(pod, call.query().text("container"));
     if (pod.spec().nodeName().isEmpty()) {
@@ -42,15 +42,15 @@ public final class NodeEndpoints {
     relay.stream(call, nodes.of(pod.spec().nodeName(), path("containerLogs", pod) + "/" + container + query));
   }
 
-  public void exec(ApiCall call, Served served) {
-    streams(call, served, "exec");
+  public void exec(ApiCall call, ServedVersion served) {
+    relayStreams(call, served, "exec");
   }
 
-  public void attach(ApiCall call, Served served) {
-    streams(call, served, "attach");
+  public void attach(ApiCall call, ServedVersion served) {
+    relayStreams(call, served, "attach");
   }
 
-  private void streams(ApiCall call, Served served, String what) {
+  private void relayStreams(ApiCall call, ServedVersion served, String action) {
     var pod = pod(call, served);
     var query = new StringJoiner("&", "?", "").setEmptyValue("");
     STREAMS.forEach((ours, theirs) -> {
@@ -63,10 +63,10 @@ public final class NodeEndpoints {
     }
     var container = ContainerChoice.of(pod, call.query().text("container"));
     call.http().query().getOrDefault("command", List.of()).forEach(word -> query.add("command=" + encoded(word)));
-    relay.upgrade(call, nodes.of(host(pod), path(what, pod) + "/" + container + query));
+    relay.upgrade(call, nodes.of(host(pod), path(action, pod) + "/" + container + query));
   }
 
-  public void portForward(ApiCall call, Served served) {
+  public void portForward(ApiCall call, ServedVersion served) {
     var pod = pod(call, served);
     var query = new StringJoiner("&", "?", "").setEmptyValue("");
     call.http().query().getOrDefault("ports", List.of()).forEach(port -> query.add("port=" + encoded(port)));
@@ -74,11 +74,11 @@ public final class NodeEndpoints {
   }
 
   /** Forwards a request under a node's proxy to its agent, unless the name specifies another port. */
-  public void proxy(ApiCall call, Served served) {
-    relay.pass(call, nodes.proxied(ProxyName.parse(call.target().name()), ProxyTarget.of(call)));
+  public void proxy(ApiCall call, ServedVersion served) {
+    relay.forward(call, nodes.proxied(ProxyName.parse(call.target().name()), ProxyTarget.of(call)));
   }
 
-  private static Pod pod(ApiCall call, Served served) {
+  private static Pod pod(ApiCall call, ServedVersion served) {
     return Pod.of(served.find(call.target().namespace(), call.target().name()));
   }
 
@@ -89,8 +89,8 @@ public final class NodeEndpoints {
     return pod.spec().nodeName();
   }
 
-  private static String path(String what, Pod pod) {
-    return "/" + what + "/" + pod.namespace() + "/" + pod.name();
+  private static String path(String action, Pod pod) {
+    return "/" + action + "/" + pod.namespace() + "/" + pod.name();
   }
 
   private static String encoded(String text) {

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.endpoint.proxy;
 
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.call.ApiCall;
-import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.relay.Backend;
 import dev.keelson.orchestrator.relay.Backend.Role;
 import dev.keelson.orchestrator.relay.Destination;
@@ -30,15 +30,15 @@ public final class ProxyEndpoints {
     this.relay = relay;
   }
 
-  public void pod(ApiCall call, Served served) {
+  public void pod(ApiCall call, ServedVersion served) {
     var name = ProxyName.parse(call.target().name());
     var pod = Pod.of(served.find(call.target().namespace(), name.name()));
     var address = pod.status().podIP();
     if (address.isEmpty()) {
       throw Refusals.badRequest("address not allowed");
     }
-    int port = name.port().isEmpty() ? firstPort(pod.spec()) : number(name.port(), pod.spec());
-    relay.pass(call, new Destination(new Backend(Role.POD, name.secure(), address, port), ProxyTarget.of(call)));
+    int port = name.port().isEmpty() ? firstPort(pod.spec()) : portNumber(name.port(), pod.spec());
+    relay.forward(call, new Destination(new Backend(Role.POD, name.secure(), address, port), ProxyTarget.of(call)));
   }
 
   private static int firstPort(PodSpec spec) {
@@ -50,7 +50,7 @@ public final class ProxyEndpoints {
     return HTTP_PORT;
   }
 
-  private static int number(String port, PodSpec spec) {
+  private static int portNumber(String port, PodSpec spec) {
     if (port.matches("\\d{1,5}")) {
       return Integer.parseInt(port);
     }
@@ -64,54 +64,54 @@ public final class ProxyEndpoints {
     throw Refusals.badRequest("invalid port \"" + port + "\"");
   }
 
-  public void service(ApiCall call, Served served) {
+  public void service(ApiCall call, ServedVersion served) {
     var name = ProxyName.parse(call.target().name());
     var service = Service.of(served.find(call.target().namespace(), name.name()));
     var port = portName(name.port(), service.spec().ports());
-    var endpoints = lookup.sure(Endpoints.TYPE, call.target().namespace(), name.name())
-        .orElseThrow(() -> none(name.name()));
+    var endpoints = lookup.findOrRead(Endpoints.TYPE, call.target().namespace(), name.name())
+        .orElseThrow(() -> noEndpoints(name.name()));
     for (var subset : endpoints.subsets()) {
-      var address = firstPod(subset.addresses(), call.target().namespace());
+      var address = firstPodAddress(subset.addresses(), call.target().namespace());
       for (var each : subset.ports()) {
         if (each.name().equals(port) && address.isPresent()) {
-          relay.pass(call, new Destination(
+          relay.forward(call, new Destination(
               new Backend(Role.POD, name.secure(), address.get(), each.port()), ProxyTarget.of(call)));
           return;
         }
       }
     }
-    throw none(name.name());
+    throw noEndpoints(name.name());
   }
 
   /** Returns the first address that belongs to a pod in the namespace; users can write any address into Endpoints. */
-  Optional<String> firstPod(List<EndpointAddress> addresses, String namespace) {
+  Optional<String> firstPodAddress(List<EndpointAddress> addresses, String namespace) {
     for (var address : addresses) {
       var target = address.targetRef();
       var ip = address.ip();
       if (target.kind().equals("Pod") && target.namespace().equals(namespace)
-          && lookup.sure(Pod.TYPE, namespace, target.name()).filter(pod -> has(pod, ip)).isPresent()) {
+          && lookup.findOrRead(Pod.TYPE, namespace, target.name()).filter(pod -> hasIp(pod, ip)).isPresent()) {
         return Optional.of(ip);
       }
     }
     return Optional.empty();
   }
 
-  private static boolean has(Pod pod, String ip) {
+  private static boolean hasIp(Pod pod, String ip) {
     var status = pod.status();
     return status.podIP().equals(ip) || status.podIPs().stream().anyMatch(each -> each.ip().equals(ip));
   }
 
   /** Returns the name of the requested service port, by which Endpoints list their ports. */
-  private static String portName(String asked, List<ServicePort> ports) {
+  private static String portName(String requested, List<ServicePort> ports) {
     for (var port : ports) {
-      if (asked.isEmpty() || String.valueOf(port.port()).equals(asked) || port.name().equals(asked)) {
+      if (requested.isEmpty() || String.valueOf(port.port()).equals(requested) || port.name().equals(requested)) {
         return port.name();
       }
     }
-    throw Refusals.unavailable("no service port \"" + asked + "\" found for service");
+    throw Refusals.unavailable("no service port \"" + requested + "\" found for service");
   }
 
-  private static Refusal none(String service) {
+  private static Refusal noEndpoints(String service) {
     return Refusals.unavailable("no endpoints available for service \"" + service + "\"");
   }
 }

@@ -32,7 +32,7 @@ public final class CachedObjects implements ObjectRegistry {
 
   @Override
   public Optional<ObjectNode> cached(String namespace, String name) {
-    return cache.peek(StoredObjects.key(resource, namespace, name), written.get(slot(name))).map(Entry::whole);
+    return cache.peek(StoredObjects.key(resource, namespace, name), written.get(slot(name))).map(Entry::fullTree);
   }
 
   @Override
@@ -42,17 +42,17 @@ public final class CachedObjects implements ObjectRegistry {
 
   @Override
   public ObjectNode create(ObjectNode object, Author author) {
-    return noted(stored.create(object, author));
+    return recordWrite(stored.create(object, author));
   }
 
   @Override
   public Optional<ObjectNode> replace(ObjectNode object, ObjectNode old, Author author) {
-    return stored.replace(object, old, author).map(this::noted);
+    return stored.replace(object, old, author).map(this::recordWrite);
   }
 
   @Override
   public Optional<ObjectNode> remove(ObjectNode old, Author author) {
-    return stored.remove(old, author).map(this::noted);
+    return stored.remove(old, author).map(this::recordWrite);
   }
 
   @Override
@@ -61,7 +61,7 @@ public final class CachedObjects implements ObjectRegistry {
   }
 
   /** Records a write's revision. It does not keep the maximum, because revisions go back after a restore. */
-  private ObjectNode noted(ObjectNode object) {
+  private ObjectNode recordWrite(ObjectNode object) {
     written.set(slot(Metadata.name(object)), Long.parseLong(Metadata.resourceVersion(object)));
     return object;
   }

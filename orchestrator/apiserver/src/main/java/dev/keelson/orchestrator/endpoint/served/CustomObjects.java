@@ -27,7 +27,7 @@ public final class CustomObjects implements ObjectRegistry {
   }
 
   /** Prunes and defaults the object by the current schema. Returns whether it was stored in another form or version. */
-  private boolean renew(ObjectNode object) {
+  private boolean normalize(ObjectNode object) {
     return StoredForm.update(object, resource)
         || !ApiObject.of(object).apiVersion().equals(resource.version().toString());
   }
@@ -40,7 +40,7 @@ public final class CustomObjects implements ObjectRegistry {
   @Override
   public Optional<ObjectNode> find(String namespace, String name) {
     var found = stored.find(namespace, name);
-    if (found.isPresent() && renew(found.get())) {
+    if (found.isPresent() && normalize(found.get())) {
       hasOutdated = true;
     }
     return found;
@@ -74,6 +74,6 @@ public final class CustomObjects implements ObjectRegistry {
   /** Returns the object exactly as stored, if it has an old version or other fields than reads return. */
   Optional<ObjectNode> outdated(ObjectNode old) {
     return !hasOutdated ? Optional.empty()
-        : stored.find(Metadata.namespace(old), Metadata.name(old)).filter(there -> renew(there.deepCopy()));
+        : stored.find(Metadata.namespace(old), Metadata.name(old)).filter(raw -> normalize(raw.deepCopy()));
   }
 }

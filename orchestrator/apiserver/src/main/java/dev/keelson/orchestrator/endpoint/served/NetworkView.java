@@ -23,7 +23,7 @@ record NetworkView(Versions whole) implements Versions {
   @Override
   public ObjectNode fromStored(ObjectNode object) {
     var pod = whole.fromStored(object);
-    PodNetworking.retainIn(Pod.of(pod));
+    PodNetworking.trim(Pod.of(pod));
     return pod;
   }
 

@@ -42,10 +42,10 @@ public final class Selections {
         .orElseGet(() -> BuiltInKind.of(resource).fields());
   }
 
-  public static Selection of(ApiCall call, Served served) {
+  public static Selection of(ApiCall call, ServedVersion served) {
     var target = call.target();
     var labels = LabelSelector.parse(call.query().text("labelSelector"));
-    var fields = named(FieldSelector.parse(call.query().text("fieldSelector")), target.name());
+    var fields = withNameTerm(FieldSelector.parse(call.query().text("fieldSelector")), target.name());
     selectable(served.resource()).check(fields);
     var prefix = StoredObjects.prefix(served.stored());
     var scope = served.resource().namespaced() && !target.namespace().isEmpty()
@@ -58,7 +58,7 @@ public final class Selections {
   }
 
   /** Returns the name or node name to look up in an index. Nodes select by these, in thousands of watches. */
-  private static Optional<IndexedValue> required(Served served, FieldSelector fields) {
+  private static Optional<IndexedValue> required(ServedVersion served, FieldSelector fields) {
     return fields.terms().stream()
         .filter(term -> term.equal()
             && (term.field().equals(NAME) || (term.field().equals(NODE_NAME) && !served.isConverted())))
@@ -66,7 +66,7 @@ public final class Selections {
   }
 
   /** Adds the name from the path as a selector term, for the deprecated watch of a single object. */
-  private static FieldSelector named(FieldSelector fields, String name) {
+  private static FieldSelector withNameTerm(FieldSelector fields, String name) {
     if (name.isEmpty()) {
       return fields;
     }
@@ -79,7 +79,7 @@ public final class Selections {
    * Returns the filter for objects. The cache calls it for all watchers in turn, so it avoids conversion webhooks: it
    * only converts for a field selector in another version than the cached one.
    */
-  static Predicate<Entry> accepts(Served served, LabelSelector labels, FieldSelector fields) {
+  static Predicate<Entry> accepts(ServedVersion served, LabelSelector labels, FieldSelector fields) {
     boolean byKey = fields.terms().stream().map(FieldSelector.Term::field)
         .allMatch(field -> field.equals(NAME) || field.equals(NAMESPACE));
     if (byKey || !served.isConverted()) {
@@ -91,7 +91,7 @@ public final class Selections {
   }
 
   /** An object whose conversion fails counts as matching: sending it fails too, which ends the watch. */
-  private static boolean matches(Served served, FieldSelector fields, FieldReader reader, Entry entry) {
+  private static boolean matches(ServedVersion served, FieldSelector fields, FieldReader reader, Entry entry) {
     try {
       var values = served.versions().selectable(entry, reader);
       return fields.matches(field -> value(served, entry, values, field));
@@ -100,7 +100,7 @@ public final class Selections {
     }
   }
 
-  private static String value(Served served, Entry entry, Map<String, String> values, String field) {
+  private static String value(ServedVersion served, Entry entry, Map<String, String> values, String field) {
     return switch (field) {
       case NAME -> entry.name();
       case NAMESPACE -> namespace(served, entry);
@@ -108,7 +108,7 @@ public final class Selections {
     };
   }
 
-  private static String namespace(Served served, Entry entry) {
+  private static String namespace(ServedVersion served, Entry entry) {
     if (!served.stored().namespaced()) {
       return "";
     }

@@ -43,6 +43,6 @@ public record VersionedObjects(CustomObjects stored, Versions versions) implemen
   /** True only if a write would change the stored object. It cannot store a default that the client's version lacks. */
   @Override
   public boolean isStale(ObjectNode old) {
-    return stored.isStale(old) || stored.outdated(old).filter(there -> !Trees.same(there, toStored(old))).isPresent();
+    return stored.isStale(old) || stored.outdated(old).filter(raw -> !Trees.same(raw, toStored(old))).isPresent();
   }
 }

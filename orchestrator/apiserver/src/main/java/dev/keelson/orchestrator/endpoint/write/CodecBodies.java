@@ -24,7 +24,7 @@ public final class CodecBodies implements BodyReader {
   @Override
   public ObjectNode read(ApiCall call, Target target, FieldValidation validation) {
     var decoded = codec.decode(call.http().body(), format(call, target), target);
-    Problems.reportProblems(call, decoded, validation,
+    FieldProblems.reportProblems(call, decoded, validation,
         text -> Refusals.badRequest("%s in version \"%s\" cannot be handled as a %s: %s".formatted(
             target.kind(), target.apiVersion().replaceFirst(".*/", ""), target.kind(), text)));
     AuditContext.current().requestObject(decoded.object());

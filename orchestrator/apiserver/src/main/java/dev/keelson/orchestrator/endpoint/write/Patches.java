@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.codec.Codec;
 import dev.keelson.orchestrator.codec.Decoded;
 import dev.keelson.orchestrator.codec.Format;
 import dev.keelson.orchestrator.codec.Target;
-import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.status.FieldError;
 import dev.keelson.orchestrator.status.Reason;
@@ -16,7 +16,7 @@ import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.value.Trees;
 import dev.keelson.orchestrator.verb.Change;
 import dev.keelson.orchestrator.verb.Change.Desired;
-import dev.keelson.orchestrator.verb.Kinds;
+import dev.keelson.orchestrator.verb.KindStrategies;
 import dev.keelson.orchestrator.verb.WriteOptions.FieldValidation;
 import java.util.List;
 import java.util.Optional;
@@ -25,45 +25,47 @@ import java.util.stream.Stream;
 
 /** Converts the body of a PATCH to a change, except for server-side apply. */
 public final class Patches {
-  private static final Set<String> NODES_WRITE = Set.of("pods", "nodes");
-  private static final Set<String> PARTS = Set.of("metadata", "status");
+  private static final Set<String> FAST_PATH_RESOURCES = Set.of("pods", "nodes");
+  private static final Set<String> STATUS_PATCH_FIELDS = Set.of("metadata", "status");
   private static final Set<String> PRECONDITIONS = Set.of("uid", "resourceVersion");
 
   private final Codec codec;
-  private final Kinds kinds;
+  private final KindStrategies kinds;
 
-  public Patches(Codec codec, Kinds kinds) {
+  public Patches(Codec codec, KindStrategies kinds) {
     this.codec = codec;
     this.kinds = kinds;
   }
 
   /** Returns the change that applies the patch to the object in the client's version. */
-  public Change of(PatchType type, ApiCall call, Served served, FieldValidation validation) {
+  public Change of(PatchType type, ApiCall call, ServedVersion served, FieldValidation validation) {
     var document = Codec.parse(call.http().body(), Format.JSON);
-    boolean statusAlone = document.problems().isEmpty() && isOfStatusAlone(type, call, served, document.root());
+    boolean statusOnly = document.problems().isEmpty() && isStatusOnly(type, call, served, document.root());
     return old -> {
-      var quick = statusAlone ? status(type, served, document.root(), old.orElseThrow()) : Optional.<ObjectNode>empty();
-      var patched = quick.orElseGet(() ->
+      var fastPath = statusOnly ? patchStatus(type, served, document.root(), old.orElseThrow())
+          : Optional.<ObjectNode>empty();
+      var patched = fastPath.orElseGet(() ->
           type.apply(served.fromStored(old.orElseThrow()), document.root(), served.resource().shape()));
-      var object = quick.orElseGet(() -> {
+      var object = fastPath.orElseGet(() -> {
         var decoded = decoded(codec, patched, BodyReader.target(served.resource()));
         var repeated = document.problems().stream().map(text -> type == PatchType.JSON ? "json patch " + text : text);
         var problems = Stream.concat(repeated, decoded.problems().stream()).toList();
-        Problems.reportProblems(call, new Decoded(decoded.object(), problems), validation, text ->
+        FieldProblems.reportProblems(call, new Decoded(decoded.object(), problems), validation, text ->
             Refusals.invalid("", "", "", List.of(FieldError.invalid("patch", decoded.object().toString(), text))));
         return decoded.object();
       });
-      Writer.checkPlace(call, served, object);
-      Writer.checkUid(call, served, object, old.orElseThrow());
+      WriteRequests.checkNameAndNamespace(call, served, object);
+      WriteRequests.checkUid(call, served, object, old.orElseThrow());
       return desired(served, object, patched);
     };
   }
 
   /** Whether the patch only changes a pod's or node's status. Other kinds may default their status from the spec. */
-  private static boolean isOfStatusAlone(PatchType type, ApiCall call, Served served, JsonNode patch) {
+  private static boolean isStatusOnly(PatchType type, ApiCall call, ServedVersion served, JsonNode patch) {
     return type != PatchType.JSON && call.target().subresource().equals("status") && !served.isConverted()
-        && NODES_WRITE.contains(served.resource().qualified()) && patch.path("status").isObject()
-        && hasOnly(patch, PARTS) && (!patch.has("metadata") || hasOnly(patch.path("metadata"), PRECONDITIONS));
+        && FAST_PATH_RESOURCES.contains(served.resource().qualified()) && patch.path("status").isObject()
+        && hasOnly(patch, STATUS_PATCH_FIELDS)
+        && (!patch.has("metadata") || hasOnly(patch.path("metadata"), PRECONDITIONS));
   }
 
   private static boolean hasOnly(JsonNode node, Set<String> names) {
@@ -80,7 +82,7 @@ public final class Patches {
    * @return the object without its spec; empty if there is anything to report, because the messages quote the whole
    *     object
    */
-  private Optional<ObjectNode> status(PatchType type, Served served, JsonNode patch, ObjectNode old) {
+  private Optional<ObjectNode> patchStatus(PatchType type, ServedVersion served, JsonNode patch, ObjectNode old) {
     var part = Metadata.shallowCopy(old).retain("kind", "apiVersion", "metadata", "status");
     Metadata.of(part).retain(PRECONDITIONS);
     Decoded decoded;
@@ -106,9 +108,9 @@ public final class Patches {
     }
   }
 
-  private Desired desired(Served served, ObjectNode object, ObjectNode undecoded) {
-    var stored = served.toDecided(object);
-    kinds.defaults(served.decided(), stored);
+  private Desired desired(ServedVersion served, ObjectNode object, ObjectNode undecoded) {
+    var stored = served.toWorking(object);
+    kinds.defaults(served.working(), stored);
     return new Desired(stored, false, true, () -> undecoded);
   }
 }

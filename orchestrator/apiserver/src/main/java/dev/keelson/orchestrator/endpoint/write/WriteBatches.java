@@ -54,17 +54,17 @@ public final class WriteBatches {
   /** Joins the open batch and waits for its release. The batch's first writer runs the timer. */
   void await() throws InterruptedException {
     Batch batch;
-    int place;
+    int position;
     synchronized (this) {
       batch = open == null ? new Batch() : open;
       open = batch;
-      place = ++batch.writes;
+      position = ++batch.writes;
       batch.arrivedNanos = time.monotonicNanos();
-      if (place == writesMax) {
+      if (position == writesMax) {
         release(batch);
       }
     }
-    if (place > 1) {
+    if (position > 1) {
       batch.released.await();
       return;
     }

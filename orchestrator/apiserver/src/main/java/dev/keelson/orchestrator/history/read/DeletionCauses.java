@@ -34,7 +34,7 @@ final class DeletionCauses {
     this.visibility = visibility;
   }
 
-  void notice(Entry entry) {
+  void observe(Entry entry) {
     var change = entry.change();
     if (entry.key().object().isNamespace()) {
       namespaceUids.computeIfAbsent(entry.key().object().name(), _ -> new TreeMap<>())
@@ -52,7 +52,7 @@ final class DeletionCauses {
   }
 
   /** Adds the cause if the version requests or completes a deletion that a user's deletion triggered. */
-  Version explained(Version version) {
+  Version withCause(Version version) {
     boolean completes = version.change().filter(change -> change.operation() == Operation.DELETE).isPresent();
     return Optional.ofNullable(requestsByUid.get(version.summary().uid()))
         .filter(request -> completes || request.change().revision() == version.revision()).flatMap(this::root)

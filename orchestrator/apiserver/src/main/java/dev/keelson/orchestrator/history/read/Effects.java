@@ -20,7 +20,7 @@ final class Effects {
   /** Resources whose labels or annotations affect selection, admission or defaults. */
   private static final Set<String> LABELS_MATTER =
       Set.of("pods", "nodes", "namespaces", "persistentvolumes", "storageclasses", "ingressclasses");
-  private static final FieldPaths NOTES = FieldPaths.in("", "apiVersion", "kind", "status")
+  private static final FieldPaths COSMETIC_FIELDS = FieldPaths.in("", "apiVersion", "kind", "status")
       .and(FieldPaths.in("metadata", "labels", "annotations", "generation", "resourceVersion", "managedFields"))
       .and(FieldPaths.in("spec.template.metadata.annotations", "kubectl.kubernetes.io/restartedAt"));
   private static final FieldPaths REPLICAS = FieldPaths.in("spec", "replicas");
@@ -72,10 +72,10 @@ final class Effects {
   }
 
   private static Effect between(ObjectNode before, ObjectNode after) {
-    if (differOnlyIn(NOTES, before, after)) {
+    if (differOnlyIn(COSMETIC_FIELDS, before, after)) {
       return Effect.NONE;
     }
-    return differOnlyIn(NOTES.and(REPLICAS), before, after) && Scale.of(after).spec().replicas() > 0
+    return differOnlyIn(COSMETIC_FIELDS.and(REPLICAS), before, after) && Scale.of(after).spec().replicas() > 0
         ? Effect.SCALING : Effect.OTHER;
   }
 

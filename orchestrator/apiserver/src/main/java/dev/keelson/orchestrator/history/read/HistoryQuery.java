@@ -51,21 +51,22 @@ final class HistoryQuery {
     return new UndoQuery(this, visibility, new StepReader(log, live, visibility));
   }
 
-  Result versions(ObjectName asked) {
-    var visible = timeline(asked).newestFirst().stream().filter(version -> visibility.reaches("get", version)).toList();
+  Result versions(ObjectName requested) {
+    var visible = timeline(requested).newestFirst().stream().filter(version -> visibility.coversVersion("get", version))
+        .toList();
     return new Result(
-        visible.stream().limit(VERSIONS_MAX).map(causes::explained).toList(), visible.size() > VERSIONS_MAX);
+        visible.stream().limit(VERSIONS_MAX).map(causes::withCause).toList(), visible.size() > VERSIONS_MAX);
   }
 
-  ObjectNode object(ObjectName asked, long revision) {
-    var timeline = timeline(asked);
+  ObjectNode object(ObjectName requested, long revision) {
+    var timeline = timeline(requested);
     return timeline.body(version(timeline, revision).revision());
   }
 
   /** Throws a refusal unless the version exists and the user may read it. */
   Version version(Timeline timeline, long revision) {
     return timeline.newestFirst().stream()
-        .filter(version -> version.revision() == revision && visibility.reaches("get", version)).findFirst()
+        .filter(version -> version.revision() == revision && visibility.coversVersion("get", version)).findFirst()
         .orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "revision " + revision + " of " + timeline.subject()
             + " is not in the history: it has expired, or never existed"));
   }
@@ -75,12 +76,12 @@ final class HistoryQuery {
     var newest = new Newest<>(limit, Version::revision);
     scanListed(namespace, fromMillis, entry -> {
       var version = Version.of(entry);
-      if (visibility.reaches("list", version)) {
+      if (visibility.coversVersion("list", version)) {
         newest.add(version);
       }
     });
-    return new Result(newest.stream().filter(version -> visibility.reaches("list", version)).sorted(NEWEST_FIRST)
-        .map(causes::explained).toList(), newest.hasMore() || visibility.isExhausted());
+    return new Result(newest.stream().filter(version -> visibility.coversVersion("list", version)).sorted(NEWEST_FIRST)
+        .map(causes::withCause).toList(), newest.hasMore() || visibility.isExhausted());
   }
 
   /** Whether the user may list no resource in the namespace. It does not depend on what the namespace contains. */
@@ -99,9 +100,10 @@ final class HistoryQuery {
     }
     // Read the history after the objects, so that it includes every change that they reflect.
     scan(0, object -> isIn(namespace, object) && visibility.mayList(object), state::add);
-    var visible = state.versions().filter(version -> visibility.reaches("list", version)).sorted(NEWEST_FIRST).toList();
+    var visible = state.versions().filter(version -> visibility.coversVersion("list", version)).sorted(NEWEST_FIRST)
+        .toList();
     var shown = visible.stream().limit(VERSIONS_MAX)
-        .map(version -> state.next(version.object()).map(causes::explained).map(version::followedBy).orElse(version));
+        .map(version -> state.next(version.object()).map(causes::withCause).map(version::followedBy).orElse(version));
     return new Result(shown.toList(), visible.size() > VERSIONS_MAX || state.isFull() || visibility.isExhausted());
   }
 
@@ -120,11 +122,11 @@ final class HistoryQuery {
     }
   }
 
-  Timeline timeline(ObjectName asked) {
-    visibility.requireGet(asked);
-    var object = live.stored(asked).map(resource -> new ObjectName(resource.group(), resource.plural(),
-        asked.namespace(), asked.name())).orElse(asked);
-    var current = live.current(asked);
+  Timeline timeline(ObjectName requested) {
+    visibility.requireGet(requested);
+    var object = live.stored(requested).map(resource -> new ObjectName(resource.group(), resource.plural(),
+        requested.namespace(), requested.name())).orElse(requested);
+    var current = live.current(requested);
     var entries = new Newest<Entry>(VERSIONS_MAX, entry -> entry.change().revision());
     // The cause of a deletion may be that of another object in the namespace.
     scan(0, other -> current.isEmpty() ? other.namespace().equals(object.namespace()) : other.equals(object), entry -> {
@@ -152,8 +154,8 @@ final class HistoryQuery {
 
   private void scan(long fromMillis, Predicate<ObjectName> wanted, Consumer<Entry> visitor) {
     log.scan(fromMillis, key -> key.object().isNamespace() || wanted.test(key.object()), entry -> {
-      visibility.notice(entry);
-      causes.notice(entry);
+      visibility.observe(entry);
+      causes.observe(entry);
       if (wanted.test(entry.key().object())) {
         visitor.accept(entry);
       }

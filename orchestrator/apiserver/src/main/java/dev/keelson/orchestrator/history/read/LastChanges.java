@@ -44,10 +44,10 @@ public final class LastChanges {
    * @param suspects the objects whose change may have caused it; they need not exist
    * @param began when the problem began; if empty, the newest change counts
    */
-  public record Problem(List<ObjectName> suspects, Optional<Instant> began, Nature nature) {}
+  public record Problem(List<ObjectName> suspects, Optional<Instant> began, Category nature) {}
 
   /** Decides which changes can have caused a problem. */
-  public enum Nature {
+  public enum Category {
     /** Quota or capacity is too low for all pods. Scaling, unless to zero, causes only this kind of problem. */
     SHORTAGE,
     /** A suspect does not exist. Its deletion counts even if the pods were already broken for another reason. */
@@ -75,7 +75,7 @@ public final class LastChanges {
     var live = new LiveObjects(store, registry.get());
     var reader = effects.new Reader(live);
     var visibility = new Visibility(access, user, live::namespace);
-    entries.forEach(visibility::notice);
+    entries.forEach(visibility::observe);
     var byObject = entries.stream().filter(entry -> suspects.contains(entry.key().object()) && visibility.shows(entry))
         .collect(Collectors.groupingBy(entry -> entry.key().object()));
     return problems.stream().map(problem -> problem.suspects().stream()
@@ -90,11 +90,11 @@ public final class LastChanges {
 
   /** Scaling can exhaust a quota or the nodes, but counts as the cause only if the problem's start is known. */
   private static Optional<Entry> last(List<Entry> oldestFirst, Problem problem, Effects.Reader reader) {
-    if (problem.nature() == Nature.ABSENCE && !oldestFirst.isEmpty() && Changes.deletes(oldestFirst.getLast())) {
+    if (problem.nature() == Category.ABSENCE && !oldestFirst.isEmpty() && Changes.deletes(oldestFirst.getLast())) {
       return Optional.of(oldestFirst.getLast());
     }
     var began = problem.began();
-    boolean scalingCounts = problem.nature() == Nature.SHORTAGE && began.isPresent();
+    boolean scalingCounts = problem.nature() == Category.SHORTAGE && began.isPresent();
     return IntStream.range(0, oldestFirst.size()).boxed()
         .filter(index -> began.map(time -> precedes(oldestFirst.get(index), time)).orElse(true))
         .sorted(Comparator.comparing(oldestFirst::get, PREFERRED_LAST.reversed()))

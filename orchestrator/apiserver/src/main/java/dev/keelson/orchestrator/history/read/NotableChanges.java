@@ -31,7 +31,7 @@ final class NotableChanges {
   /** A full reread catches records that arrive even later, and a store that was restored. */
   private static final Duration REREAD_INTERVAL = Duration.ofMinutes(10);
 
-  private static final Duration WAIT_MAX = Duration.ofSeconds(2);
+  private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(2);
 
   private final HistoryLog log;
   private final InstantSource clock;
@@ -60,7 +60,7 @@ final class NotableChanges {
   /** Throws a refusal if the store does not respond. */
   private <T> List<T> refreshed(Supplier<Collection<T>> view) {
     try {
-      if (lock.tryLock(WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (lock.tryLock(LOCK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         try {
           refresh();
           return List.copyOf(view.get());

@@ -38,14 +38,14 @@ record PlannedStep(List<Version> changes, String apiVersion, Step step) {
   }
 
   /** Marks a deletion as conflicting if the object of a conflicting step, which clients skip, refers to its target. */
-  static List<PlannedStep> keepingWhatIsNeeded(List<PlannedStep> plan) {
+  static List<PlannedStep> protectReferenced(List<PlannedStep> plan) {
     var users = new HashMap<String, String>();
     plan.stream().filter(planned -> !planned.step.conflicts().isEmpty()).forEach(planned ->
         planned.step.live().stream().flatMap(PlannedStep::references).forEach(name ->
             users.putIfAbsent(name, planned.changes.getFirst().summary().kind() + " " + planned.object().name())));
     return plan.stream().map(planned -> Optional.ofNullable(users.get(planned.object().name()))
         .filter(_ -> planned.deletes() && planned.step.conflicts().isEmpty())
-        .map(user -> planned.step.conflicting(List.of(user + ", which has a conflict, may still need it.")))
+        .map(user -> planned.step.withConflicts(List.of(user + ", which has a conflict, may still need it.")))
         .map(held -> new PlannedStep(planned.changes, planned.apiVersion, held)).orElse(planned)).toList();
   }
 

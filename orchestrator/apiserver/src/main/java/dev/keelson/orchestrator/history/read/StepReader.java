@@ -10,7 +10,7 @@ import dev.keelson.orchestrator.history.read.Timeline.Current;
 import dev.keelson.orchestrator.history.undo.Edit;
 import dev.keelson.orchestrator.history.undo.Step;
 import dev.keelson.orchestrator.history.undo.StepPlanner;
-import dev.keelson.orchestrator.resource.Custom;
+import dev.keelson.orchestrator.resource.CrdVersion;
 import dev.keelson.orchestrator.resource.GroupVersion;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.status.Reason;
@@ -43,7 +43,7 @@ final class StepReader {
   }
 
   Optional<Current> current(ObjectName object) {
-    return live.current(object).map(now -> new Current(counted(now.object()), now.summary()));
+    return live.current(object).map(now -> new Current(countBytes(now.object()), now.summary()));
   }
 
   PlannedStep restore(Timeline timeline, Version version) {
@@ -65,10 +65,10 @@ final class StepReader {
           .filter(later -> later.change().result().uid().equals(uid) && Changes.isByPerson(later))
           .filter(later -> !undone.contains(later)).map(later -> later.change().author().user()).distinct().toList());
     }
-    var before = counted(log.replaced(entry.key()).orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "the content of "
+    var before = countBytes(log.replaced(entry.key()).orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "the content of "
         + timeline.subject() + " before revision " + change.revision() + " has expired, or cannot be decrypted")));
     return Changes.deletes(entry) ? new Edit.Deleted(before)
-        : new Edit.Updated(before, counted(timeline.body(change.revision())));
+        : new Edit.Updated(before, countBytes(timeline.body(change.revision())));
   }
 
   private static Stream<ObjectNode> bodies(Edit edit) {
@@ -91,8 +91,8 @@ final class StepReader {
     }
     var namespace = timeline.object().namespace();
     var step = decision.apply(new StepPlanner(served.get(), timeline.live(), owner -> exists(owner, namespace)));
-    if (step.result().isPresent() && !namespace.isEmpty() && !visibility.isOfPresentNamespace(changes.getLast())) {
-      step = step.warning(live.namespace(namespace).isEmpty() ? "Its namespace is gone. Restore that first."
+    if (step.result().isPresent() && !namespace.isEmpty() && !visibility.isInCurrentNamespace(changes.getLast())) {
+      step = step.withWarning(live.namespace(namespace).isEmpty() ? "Its namespace is gone. Restore that first."
           : "It comes from an earlier namespace of this name, which may have had other users.");
     }
     return new PlannedStep(changes, served.get().version().version(), step);
@@ -101,7 +101,7 @@ final class StepReader {
   /** Returns the API version through which these bodies can be written without conversion. */
   private Optional<Resource> served(Resource stored, Stream<ObjectNode> bodies) {
     var all = live.registry().servedAt(stored.place().path());
-    if (stored.custom().filter(Custom::isConvertedElsewhere).isPresent()) {
+    if (stored.custom().filter(CrdVersion::hasConversionWebhook).isPresent()) {
       var recorded = bodies.map(body -> ApiObject.of(body).apiVersion()).distinct().toList();
       return all.stream().filter(each -> recorded.stream().allMatch(each.version().toString()::equals)).findFirst();
     }
@@ -121,7 +121,7 @@ final class StepReader {
         .filter(now -> now.uid().equals(owner.uid()) && !now.terminating()).isPresent();
   }
 
-  private ObjectNode counted(ObjectNode object) {
+  private ObjectNode countBytes(ObjectNode object) {
     bytes += JsonText.compact(object).length;
     if (bytes > MEBIBYTES_MAX << 20) {
       throw tooMuch(MEBIBYTES_MAX + " MiB of versions");

@@ -33,15 +33,15 @@ final class UndoQuery {
     this.steps = steps;
   }
 
-  PlannedStep restore(ObjectName asked, long revision) {
-    var timeline = history.timeline(asked);
+  PlannedStep restore(ObjectName requested, long revision) {
+    var timeline = history.timeline(requested);
     return steps.restore(timeline, history.version(timeline, revision));
   }
 
   /** @param revision empty for the newest change by a person */
-  PlannedStep ofChange(ObjectName asked, Optional<Long> revision) {
-    var timeline = history.timeline(asked);
-    var chosen = timeline.entries().stream().filter(entry -> visibility.reaches("get", Version.of(entry)))
+  PlannedStep planForChange(ObjectName requested, Optional<Long> revision) {
+    var timeline = history.timeline(requested);
+    var chosen = timeline.entries().stream().filter(entry -> visibility.coversVersion("get", Version.of(entry)))
         .filter(entry -> revision.map(wanted -> entry.change().revision() == wanted).orElse(Changes.isByPerson(entry)))
         .max(Changes.OLDEST_FIRST).orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "the history has no change of "
             + timeline.subject() + revision.map(wanted -> " at revision " + wanted).orElse(" by a person")
@@ -50,7 +50,7 @@ final class UndoQuery {
   }
 
   /** @param completeSince the time before which changes may be missing */
-  List<PlannedStep> ofUser(String namespace, String user, long fromMillis, Supplier<Instant> completeSince) {
+  List<PlannedStep> planForUser(String namespace, String user, long fromMillis, Supplier<Instant> completeSince) {
     var found = new Newest<Entry>(CHANGES_MAX, entry -> entry.change().revision());
     history.scanListed(namespace, fromMillis, entry -> {
       if (entry.change().author().user().equals(user) && visibility.shows(entry)) {
@@ -93,6 +93,6 @@ final class UndoQuery {
           : steps.undo(timeline, entries));
     }
     plan.sort(PlannedStep.ORDER);
-    return PlannedStep.keepingWhatIsNeeded(plan);
+    return PlannedStep.protectReferenced(plan);
   }
 }

@@ -66,7 +66,8 @@ record Version(ObjectName object, Summary summary, long revision, long millis, O
         .put("resource", object.resource()).put("kind", summary.kind()).put("namespace", object.namespace())
         .put("name", object.name()).put("uid", summary.uid()).put("revision", Long.toString(revision))
         .put("time", time(Instant.ofEpochMilli(millis)))
-        .put("operation", change.map(made -> made.operation().name().toLowerCase(Locale.ROOT)).orElse("existing"));
+        .put("operation", change.map(recorded -> recorded.operation().name().toLowerCase(Locale.ROOT))
+            .orElse("existing"));
     change.map(ChangeRecord::author).ifPresent(author -> {
       json.put("user", author.user());
       if (!author.subresource().isEmpty()) {

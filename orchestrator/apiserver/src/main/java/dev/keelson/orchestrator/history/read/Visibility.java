@@ -33,7 +33,7 @@ final class Visibility {
   /** The last creation of each namespace, as far as that is recorded. */
   private final Map<String, Entry> creations = new HashMap<>();
   private final Map<Attributes, Boolean> decisions = new HashMap<>();
-  private final Map<ObjectName, Boolean> named = new HashMap<>();
+  private final Map<ObjectName, Boolean> decisionsByName = new HashMap<>();
 
   Visibility(Access access, User user, Function<String, Optional<Summary>> findNamespace) {
     this.access = access;
@@ -49,7 +49,7 @@ final class Visibility {
   /** Throws a refusal unless the user may read the change's versions, which may be of an earlier namespace. */
   void requireGet(Entry entry) {
     var object = entry.key().object();
-    if (!reaches("get", Version.of(entry))) {
+    if (!coversVersion("get", Version.of(entry))) {
       access.require(attributes("get", object, "", ""));
     } else if (!mayGet(object)) {
       requireGet(object);
@@ -71,13 +71,13 @@ final class Visibility {
     if (allows("list", object, object.namespace(), "")) {
       return true;
     }
-    if (!named.containsKey(object) && !isExhausted()) {
+    if (!decisionsByName.containsKey(object) && !isExhausted()) {
       // The permission to get any object does not reveal names, so it is not enough.
-      named.put(object, access.allows(attributes("list", object, object.namespace(), object.name()))
+      decisionsByName.put(object, access.allows(attributes("list", object, object.namespace(), object.name()))
           || (!allows("get", object, object.namespace(), "")
               && access.allows(attributes("get", object, scope(object), object.name()))));
     }
-    return named.getOrDefault(object, false);
+    return decisionsByName.getOrDefault(object, false);
   }
 
   boolean mayListAll(Resource resource, String namespace) {
@@ -86,28 +86,28 @@ final class Visibility {
 
   /** Whether the change is among those that the user may list. */
   boolean shows(Entry entry) {
-    return mayList(entry.key().object()) && reaches("list", Version.of(entry));
+    return mayList(entry.key().object()) && coversVersion("list", Version.of(entry));
   }
 
   /** Whether {@link #mayList} may have denied objects because it reached its limit of checks. */
   boolean isExhausted() {
-    return named.size() >= NAMES_MAX || decisions.size() >= SCOPES_MAX;
+    return decisionsByName.size() >= NAMES_MAX || decisions.size() >= SCOPES_MAX;
   }
 
-  /** Records the creation of a namespace. Pass all entries before the final calls of {@link #reaches}. */
-  void notice(Entry entry) {
+  /** Records the creation of a namespace. Pass all entries before the final calls of {@link #coversVersion}. */
+  void observe(Entry entry) {
     if (entry.key().object().isNamespace() && entry.change().operation() == Operation.CREATE) {
       creations.merge(entry.key().object().name(), entry, BinaryOperator.maxBy(Changes.OLDEST_FIRST));
     }
   }
 
   /** Whether the permission for {@code verb}, which the user has now, extends to this version. */
-  boolean reaches(String verb, Version version) {
+  boolean coversVersion(String verb, Version version) {
     var object = version.object();
-    return scope(object).isEmpty() || allows(verb, object, "", "") || isOfPresentNamespace(version);
+    return scope(object).isEmpty() || allows(verb, object, "", "") || isInCurrentNamespace(version);
   }
 
-  boolean isOfPresentNamespace(Version version) {
+  boolean isInCurrentNamespace(Version version) {
     var scope = scope(version.object());
     // A creationTimestamp has whole seconds, which is too coarse for a namespace that is replaced at once.
     return namespaces.computeIfAbsent(scope, findNamespace).filter(now -> version.millis() >= now.created() * 1000)

@@ -15,7 +15,7 @@ import java.util.Set;
 /** Reverts changes of one object, newest first, and collects conflicts. One request's thread uses an instance. */
 final class Rewind {
   /** Tools rewrite these with each change, so a later value is no conflict. */
-  private static final List<String> NOTES =
+  private static final List<String> TOOL_ANNOTATIONS =
       List.of("kubectl.kubernetes.io/last-applied-configuration", "kubernetes.io/change-cause");
 
   private static final String REPLACED = "Another object of this name was created since.";
@@ -38,7 +38,7 @@ final class Rewind {
     return conflicts;
   }
 
-  void takeBack(Edit edit) {
+  void revert(Edit edit) {
     switch (edit) {
       case Edit.Created(var uid, var laterUsers) -> {
         if (isOtherThan(uid)) {
@@ -70,7 +70,7 @@ final class Rewind {
   }
 
   private ObjectNode inverse(ObjectNode before, ObjectNode after, ObjectNode now) {
-    var rewritten = NOTES.stream()
+    var rewritten = TOOL_ANNOTATIONS.stream()
         .filter(note -> !ApiObject.of(now).annotation(note).equals(ApiObject.of(after).annotation(note)));
     var kept = AssignedFields.onUpdate(resource, before).and(FieldPaths.annotations(rewritten.toArray(String[]::new)));
     var result = Inverse.of(kept.copied(after, before), after, now, resource.shape());

@@ -34,11 +34,11 @@ public record Step(
     return result.isPresent() ? Action.CREATE : Action.NONE;
   }
 
-  public Step warning(String sentence) {
+  public Step withWarning(String sentence) {
     return new Step(live, result, conflicts, Stream.concat(warnings.stream(), Stream.of(sentence)).toList());
   }
 
-  public Step conflicting(Collection<String> sentences) {
+  public Step withConflicts(Collection<String> sentences) {
     return action() == Action.NONE ? this : new Step(live, result, List.copyOf(sentences), warnings);
   }
 }

@@ -34,11 +34,11 @@ public record StepPlanner(Resource resource, Optional<ObjectNode> live, Predicat
       return Step.none("It is being deleted, which cannot be stopped. Undo its deletion when it is gone.");
     }
     var rewind = new Rewind(resource, live);
-    newestFirst.forEach(rewind::takeBack);
+    newestFirst.forEach(rewind::revert);
     var step = rewind.object().map(this::undoTo)
         .or(() -> live.map(now -> new Step(live, Optional.empty(), List.of(), losses(now))))
         .orElseGet(() -> Step.none("It has been deleted since."));
-    return step.conflicting(rewind.conflicts());
+    return step.withConflicts(rewind.conflicts());
   }
 
   /** Restores a version, regardless of later changes. */
@@ -48,7 +48,7 @@ public record StepPlanner(Resource resource, Optional<ObjectNode> live, Predicat
     }
     var step = update(live.get(), LIFECYCLE.copied(live.get(), old));
     return Metadata.isDeleting(live.get())
-        ? step.warning("The object is being deleted. A restore does not stop that.") : step;
+        ? step.withWarning("The object is being deleted. A restore does not stop that.") : step;
   }
 
   private Step undoTo(ObjectNode wanted) {
@@ -134,15 +134,15 @@ public record StepPlanner(Resource resource, Optional<ObjectNode> live, Predicat
   }
 
   /** Removes references to missing owners, or the garbage collector would delete the object. Returns warnings. */
-  private static List<String> dropOwners(ObjectNode object, Predicate<OwnerReference> isGone) {
-    var gone = new ArrayList<OwnerReference>();
+  private static List<String> dropOwners(ObjectNode object, Predicate<OwnerReference> isMissing) {
+    var missing = new ArrayList<OwnerReference>();
     var kept = new ArrayList<OwnerReference>();
-    owners(object).forEach(owner -> (isGone.test(owner) ? gone : kept).add(owner));
+    owners(object).forEach(owner -> (isMissing.test(owner) ? missing : kept).add(owner));
     var metadata = ApiObject.of(object).editMetadata().removeOwnerReferences();
     if (!kept.isEmpty()) {
       metadata.setOwnerReferences(kept);
     }
-    return gone.stream()
+    return missing.stream()
         .map(owner -> "Its owner, " + name(owner) + ", is gone or cannot be read, so the reference to it is removed.")
         .toList();
   }

@@ -15,15 +15,15 @@ public record AggregationKeeper(Aggregator aggregator, Availability availability
   @Override
   public void put(ObjectNode service) {
     if (aggregator.put(APIService.of(service))) {
-      availability.look();
+      availability.onServicesChanged();
     } else {
-      availability.reported(APIService.of(service));
+      availability.onStatusChanged(APIService.of(service));
     }
   }
 
   @Override
   public void remove(ObjectNode service) {
     aggregator.remove(APIService.of(service));
-    availability.look();
+    availability.onServicesChanged();
   }
 }

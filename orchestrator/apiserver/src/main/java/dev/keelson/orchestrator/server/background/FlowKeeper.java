@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.server.background;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.endpoint.ResourceCatalog;
-import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.server.background.Follower.Observer;
 import dev.keelson.orchestrator.types.flowcontrol.v1.FlowSchema;
@@ -19,11 +19,11 @@ public final class FlowKeeper {
 
   private static final String DANGLING = "Dangling";
 
-  private final Served schemas;
+  private final ServedVersion schemas;
   private final Lookup lookup;
   private final InstantSource clock;
 
-  private FlowKeeper(Served schemas, Lookup lookup, InstantSource clock) {
+  private FlowKeeper(ServedVersion schemas, Lookup lookup, InstantSource clock) {
     this.schemas = schemas;
     this.lookup = lookup;
     this.clock = clock;
@@ -54,12 +54,12 @@ public final class FlowKeeper {
     if (conditions.stream().anyMatch(each -> isDangling(each) && each.message().equals(message))) {
       return;
     }
-    var noted = schema.copy();
-    var updated = noted.editStatus().editConditions();
+    var annotated = schema.copy();
+    var updated = annotated.editStatus().editConditions();
     updated.removeIf(FlowKeeper::isDangling);
     updated.addFirst(FlowSchemaCondition.empty().setType(DANGLING).setStatus(found ? "False" : "True")
         .setLastTransitionTime(clock.instant()).setReason(found ? "Found" : "NotFound").setMessage(message));
-    var _ = schemas.objects().replace(noted.tree(), schema.tree());
+    var _ = schemas.objects().replace(annotated.tree(), schema.tree());
   }
 
   private static boolean isDangling(FlowSchemaCondition condition) {

@@ -40,7 +40,7 @@ public final class Follower implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
 
   /** Practically unlimited. */
-  private static final Duration WATCH_TIME = Duration.ofDays(365);
+  private static final Duration WATCH_TIMEOUT = Duration.ofDays(365);
 
   /** The delay before an unreachable store is tried again. */
   private static final Duration PAUSE = Duration.ofMillis(500);
@@ -82,7 +82,7 @@ public final class Follower implements AutoCloseable {
     }
 
     /** Returns an observer that gets the {@linkplain Entry#shared shared trees}, and must not modify them. */
-    static <T> Observer reading(Function<ObjectNode, T> view, Consumer<T> put, Consumer<T> remove) {
+    static <T> Observer ofShared(Function<ObjectNode, T> view, Consumer<T> put, Consumer<T> remove) {
       return create(view, put, remove, Entry::shared);
     }
 
@@ -156,15 +156,15 @@ public final class Follower implements AutoCloseable {
   /** Lists the objects, passes the differences to the observer, and returns the list's revision. */
   private long list() {
     var listing = cache.list(ListQuery.whole(new ReadPoint.Latest()), all);
-    var gone = new HashSet<>(known.keySet());
+    var removedKeys = new HashSet<>(known.keySet());
     for (var entry : listing.items()) {
-      gone.remove(entry.key());
+      removedKeys.remove(entry.key());
       var before = known.put(entry.key(), entry);
       if (before == null || before.revision() != entry.revision() || failedKeys.contains(entry.key())) {
         put(entry);
       }
     }
-    gone.forEach(key -> forget(key));
+    removedKeys.forEach(key -> forget(key));
     var _ = deliver(all.prefix(), observer::listed);
     synced.complete(null);
     return listing.revision();
@@ -213,7 +213,7 @@ public final class Follower implements AutoCloseable {
 
   private Duration timeout() {
     retries = failedKeys.isEmpty() ? 0 : retries + 1;
-    return failedKeys.isEmpty() ? WATCH_TIME : RETRY.after(retries);
+    return failedKeys.isEmpty() ? WATCH_TIMEOUT : RETRY.after(retries);
   }
 
   private void notifyListener(WatchItem item) {

@@ -4,7 +4,7 @@ import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.allocate.Repair;
 import dev.keelson.orchestrator.allocate.ServiceAllocator;
-import dev.keelson.orchestrator.bootstrap.FirstObjects;
+import dev.keelson.orchestrator.bootstrap.InitialObjects;
 import dev.keelson.orchestrator.endpoint.CatalogLookup;
 import dev.keelson.orchestrator.types.core.v1.Service;
 import java.time.Duration;
@@ -23,38 +23,38 @@ public final class Housekeeping implements AutoCloseable {
 
   private static final Duration SERVICES_INTERVAL = Duration.ofSeconds(10);
 
-  private final FirstObjects first;
+  private final InitialObjects initialObjects;
   private final ServiceCidrKeeper serviceCidr;
   private final Repair repair;
   private final Optional<String> dnsAddress;
-  private final LocalServices services;
+  private final LocalApiServices services;
   private final CatalogLookup lookup;
   private final InstantSource clock;
   private final Worker worker;
   private Instant nextRepair = Instant.EPOCH;
 
   public Housekeeping(
-      FirstObjects first, ServiceCidrKeeper serviceCidr, ServiceAllocator allocator, LocalServices services,
-      CatalogLookup lookup, InstantSource clock, boolean reservesDnsAddress) {
-    this.first = first;
+      InitialObjects initialObjects, ServiceCidrKeeper serviceCidr, ServiceAllocator allocator,
+      LocalApiServices services, CatalogLookup lookup, InstantSource clock, boolean reservesDnsAddress) {
+    this.initialObjects = initialObjects;
     this.serviceCidr = serviceCidr;
     this.repair = allocator.repair();
     this.dnsAddress = reservesDnsAddress ? allocator.dnsAddress() : Optional.empty();
     this.services = services;
     this.lookup = lookup;
     this.clock = clock;
-    this.worker = Workers.SYSTEM.named("housekeeping").repeat(SERVICES_INTERVAL, this::round);
+    this.worker = Workers.SYSTEM.named("housekeeping").repeat(SERVICES_INTERVAL, this::runTasks);
   }
 
-  private void round() {
+  private void runTasks() {
     attempt("reconcile ServiceCIDR kubernetes", serviceCidr::ensure);
-    attempt("reconcile Service kubernetes", first::ensureService);
+    attempt("reconcile Service kubernetes", initialObjects::ensureService);
     attempt("reconcile the APIServices of this server", services::ensure);
     if (!clock.instant().isBefore(nextRepair)) {
       // Users may delete all service accounts of a namespace, and agents need theirs to set up pod networking.
-      attempt("reconcile the cluster's built-in objects", first::ensure);
+      attempt("reconcile the cluster's built-in objects", initialObjects::ensure);
       attempt("repair cluster IP and node port allocations", this::repair);
-      attempt("reconcile Service kube-dns", () -> dnsAddress.ifPresent(first::ensureDns));
+      attempt("reconcile Service kube-dns", () -> dnsAddress.ifPresent(initialObjects::ensureDns));
       nextRepair = clock.instant().plus(REPAIR_INTERVAL);
     }
   }

@@ -2,8 +2,8 @@ package dev.keelson.orchestrator.server.background;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.admission.Lookup;
-import dev.keelson.orchestrator.admission.policy.Policies;
 import dev.keelson.orchestrator.admission.policy.TypeCheck;
+import dev.keelson.orchestrator.admission.policy.ValidatingPolicies;
 import dev.keelson.orchestrator.server.background.Follower.Observer;
 import dev.keelson.orchestrator.types.admissionregistration.v1.TypeChecking;
 import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissionPolicy;
@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Activates ValidatingAdmissionPolicies, and writes observedGeneration, which users wait for, and type errors to their
  * status. Runs on the worker that watches them.
  */
-public record PolicyKeeper(Policies policies, TypeCheck types, Lookup lookup) implements Observer {
+public record PolicyKeeper(ValidatingPolicies policies, TypeCheck types, Lookup lookup) implements Observer {
   private static final Logger LOG = LoggerFactory.getLogger(PolicyKeeper.class);
   public static final String PLURAL = "validatingadmissionpolicies";
 
@@ -28,7 +28,7 @@ public record PolicyKeeper(Policies policies, TypeCheck types, Lookup lookup) im
     }
     var warnings = types.warnings(policy);
     try {
-      lookup.change("admissionregistration.k8s.io", PLURAL, "", policy.name(), current -> {
+      lookup.updateStatus("admissionregistration.k8s.io", PLURAL, "", policy.name(), current -> {
         var status = ValidatingAdmissionPolicy.of(current).editStatus();
         if (status.observedGeneration() < generation) {
           status.setObservedGeneration(generation)

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.server.background;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.authz.Aggregation;
-import dev.keelson.orchestrator.endpoint.served.Served;
+import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.server.background.Follower.Observer;
 import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
@@ -18,11 +18,11 @@ import org.slf4j.LoggerFactory;
 public final class RoleAggregation implements Observer {
   private static final Logger LOG = LoggerFactory.getLogger(RoleAggregation.class);
 
-  private final Served clusterRoles;
+  private final ServedVersion clusterRoles;
   private final Map<String, ClusterRole> roles = new HashMap<>();
   private boolean knowsAll;
 
-  public RoleAggregation(Served clusterRoles) {
+  public RoleAggregation(ServedVersion clusterRoles) {
     this.clusterRoles = clusterRoles;
   }
 

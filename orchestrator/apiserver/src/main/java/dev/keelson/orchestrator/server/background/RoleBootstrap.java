@@ -29,16 +29,16 @@ public final class RoleBootstrap {
 
   private void ensure(Item item) {
     var objects = catalog.stored(RbacKind.GROUP, item.kind().plural()).orElseThrow().objects();
-    var there = objects.find(item.object().namespace(), item.object().name());
-    if (there.isEmpty()) {
+    var existing = objects.find(item.object().namespace(), item.object().name());
+    if (existing.isEmpty()) {
       create(objects, item.object());
       return;
     }
-    switch (Reconciliation.step(item, ApiObject.of(there.get()))) {
+    switch (Reconciliation.step(item, ApiObject.of(existing.get()))) {
       case Step.Keep _ -> { }
-      case Step.Write(var object) -> objects.replace(object.tree(), there.get());
+      case Step.Write(var object) -> objects.replace(object.tree(), existing.get());
       case Step.Replace(var object) -> {
-        if (objects.remove(there.get()).isPresent()) {
+        if (objects.remove(existing.get()).isPresent()) {
           create(objects, object);
         }
       }
@@ -48,7 +48,7 @@ public final class RoleBootstrap {
   /** Ignores an object that another server has created first. */
   private void create(ObjectRegistry objects, ApiObject desired) {
     var object = desired.copy().tree();
-    systemFields.identify(object);
+    systemFields.setUidAndCreationTime(object);
     try {
       objects.create(object);
     } catch (Refusal refusal) {

@@ -34,7 +34,8 @@ public final class ServiceCidrKeeper {
     ensure();
     if (ranges.hasServiceCidrs() && lookup.find(ServiceCIDR.TYPE, "", ServiceCidrs.DEFAULT)
         .filter(stored -> !stored.spec().equals(spec())).isPresent()) {
-      lookup.change(GROUP, PLURAL, "", ServiceCidrs.DEFAULT, stored -> ServiceCIDR.of(stored).setSpec(spec()).tree());
+      lookup.updateStatus(GROUP, PLURAL, "", ServiceCidrs.DEFAULT, stored -> ServiceCIDR.of(stored).setSpec(spec())
+          .tree());
       LOG.info("Changed ServiceCIDR {} to {} to match --service-cluster-ip-range", ServiceCidrs.DEFAULT,
           ranges.configuredCidrs());
     }

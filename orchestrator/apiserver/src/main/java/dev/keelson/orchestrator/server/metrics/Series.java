@@ -17,9 +17,9 @@ record Series(String verb, String group, String version, String resource, String
   /** The labels of the verbs that are not simply written in upper case. */
   private static final Map<String, String> VERBS = Map.of("create", "POST", "update", "PUT");
 
-  /** The series of a request; {@code applies} distinguishes server-side apply from other patches. */
-  static Series of(RequestInfo info, boolean applies) {
-    var verb = applies ? "APPLY" : VERBS.getOrDefault(info.verb(), info.verb().toUpperCase(Locale.ROOT));
+  /** The series of a request; {@code isApply} distinguishes server-side apply from other patches. */
+  static Series of(RequestInfo info, boolean isApply) {
+    var verb = isApply ? "APPLY" : VERBS.getOrDefault(info.verb(), info.verb().toUpperCase(Locale.ROOT));
     return info.target()
         .map(target -> new Series(verb, target.version().group(), target.version().version(), target.resource(),
             target.subresource(), scope(info.verb(), target)))

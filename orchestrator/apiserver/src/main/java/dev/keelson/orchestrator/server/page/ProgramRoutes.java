@@ -16,14 +16,14 @@ public final class ProgramRoutes {
   private final List<Route> routes = new CopyOnWriteArrayList<>();
   private volatile boolean complete;
 
-  private record Route(String method, String path, Page page, boolean selfAuthorizing) {
+  private record Route(String method, String path, PathHandler page, boolean selfAuthorizing) {
     boolean matches(String requested) {
       return path.endsWith("/") ? requested.startsWith(path) : requested.equals(path);
     }
   }
 
   /** Adds a route. A path that ends with a slash matches all paths below it. */
-  public ProgramRoutes add(String method, String path, Page page) {
+  public ProgramRoutes add(String method, String path, PathHandler page) {
     return add(new Route(method, path, page, false));
   }
 
@@ -36,7 +36,7 @@ public final class ProgramRoutes {
   }
 
   /** Adds a route that every authenticated user reaches. Its handler must check permissions itself. */
-  public ProgramRoutes addSelfAuthorizing(String method, String path, Page page) {
+  public ProgramRoutes addSelfAuthorizing(String method, String path, PathHandler page) {
     return add(new Route(method, path, page, true));
   }
 
@@ -55,7 +55,7 @@ public final class ProgramRoutes {
   }
 
   /** Handles a request, or returns false if there is no route for its path. */
-  public boolean answer(ApiCall call) {
+  public boolean tryServe(ApiCall call) {
     var path = call.info().path();
     if (!path.startsWith(PREFIX)) {
       return false;
@@ -66,7 +66,7 @@ public final class ProgramRoutes {
     if (routes.stream().noneMatch(route -> route.matches(path))) {
       return false;
     }
-    find(call.http().method(), path).orElseThrow(Refusals::methodNotAllowed).page().answer(call);
+    find(call.http().method(), path).orElseThrow(Refusals::methodNotAllowed).page().handle(call);
     return true;
   }
 }

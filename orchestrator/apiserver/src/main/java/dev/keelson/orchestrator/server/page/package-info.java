@@ -1,7 +1,7 @@
 /**
  * The handlers for non-resource paths: OpenAPI, health, version, and the routes under {@code /keelson/}.
  *
- * <p>Start at {@link dev.keelson.orchestrator.server.page.Pages}. Handlers run on the request's thread.
+ * <p>Start at {@link dev.keelson.orchestrator.server.page.PathRouter}. Handlers run on the request's thread.
  *
  * <p>Must not know: requests for resources, permissions.
  */

@@ -35,7 +35,7 @@ final class EndpointResolver extends NameResolver {
   private final SynchronizationContext owner;
   private final Map<String, InetSocketAddress> addresses = new LinkedHashMap<>();
   /** One worker for each endpoint that has a host name. */
-  private final List<Worker> followers = new ArrayList<>();
+  private final List<Worker> pollers = new ArrayList<>();
 
   private EndpointResolver(List<String> endpoints, SynchronizationContext owner) {
     this.endpoints = endpoints;
@@ -62,8 +62,8 @@ final class EndpointResolver extends NameResolver {
         addresses.put(endpoint, new InetSocketAddress(InetAddress.ofLiteral(host), url.getPort()));
       } catch (IllegalArgumentException _) {
         addresses.put(endpoint, new InetSocketAddress(host, url.getPort()));
-        followers.add(Workers.SYSTEM.named("etcd-resolver").onPlatformThread().firstAfter(RESOLVE_PERIOD)
-            .repeat(RESOLVE_PERIOD, () -> follow(endpoint, host, url.getPort(), listener)));
+        pollers.add(Workers.SYSTEM.named("etcd-resolver").onPlatformThread().firstAfter(RESOLVE_PERIOD)
+            .repeat(RESOLVE_PERIOD, () -> pollDns(endpoint, host, url.getPort(), listener)));
       }
     }
     notifyListener(listener);
@@ -75,16 +75,16 @@ final class EndpointResolver extends NameResolver {
 
   @Override
   public void shutdown() {
-    followers.forEach(Worker::cancel);
-    followers.clear();
+    pollers.forEach(Worker::cancel);
+    pollers.clear();
   }
 
   /** Polls DNS: an old address may just be silent, and gRPC would resolve again only after its keep-alive fails. */
-  private void follow(String endpoint, String host, int port, Listener2 listener) {
+  private void pollDns(String endpoint, String host, int port, Listener2 listener) {
     List<InetAddress> found = resolve(host);
     owner.execute(() -> {
       var known = addresses.get(endpoint);
-      if (!followers.isEmpty() && !found.isEmpty() && known != null
+      if (!pollers.isEmpty() && !found.isEmpty() && known != null
           && (known.isUnresolved() || !found.contains(known.getAddress()))) {
         addresses.put(endpoint, new InetSocketAddress(found.getFirst(), port));
         notifyListener(listener);

@@ -66,28 +66,28 @@ final class EtcdChannel implements AutoCloseable {
   }
 
   /** Makes a call without retries. */
-  <Q, A> A once(MethodDescriptor<Q, A> method, Q request) {
-    return ClientCalls.blockingUnaryCall(channel, method, limited(), request);
+  <Q, A> A callOnce(MethodDescriptor<Q, A> method, Q request) {
+    return ClientCalls.blockingUnaryCall(channel, method, withDeadline(), request);
   }
 
   /** Makes an idempotent call, and retries it after transient errors. */
-  <Q, A> A repeatable(MethodDescriptor<Q, A> method, Q request) {
-    reconnectSoon();
-    CallOptions options = limited();
+  <Q, A> A callWithRetries(MethodDescriptor<Q, A> method, Q request) {
+    resetBackoffIfFailing();
+    CallOptions options = withDeadline();
     var failures = new AtomicInteger();
     try {
       return RETRIES.<A, RuntimeException>retrying(
           failed -> failed instanceof StatusRuntimeException refused && StoreRefusals.isTransient(refused.getStatus())
               && failures.incrementAndGet() < ATTEMPTS_MAX,
           () -> ClientCalls.blockingUnaryCall(channel, method, options, request));
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw Status.CANCELLED.withDescription("Thread interrupted").withCause(ending).asRuntimeException();
+      throw Status.CANCELLED.withDescription("Thread interrupted").withCause(interrupted).asRuntimeException();
     }
   }
 
   /** Resets gRPC's connect backoff, which can last two minutes even after the store is back. */
-  private void reconnectSoon() {
+  private void resetBackoffIfFailing() {
     if (channel.getState(false) != ConnectivityState.TRANSIENT_FAILURE) {
       return;
     }
@@ -105,7 +105,8 @@ final class EtcdChannel implements AutoCloseable {
 
   /** Checks the version of only one member; versions differ only during an upgrade. */
   boolean confirmsProgress() {
-    String version = repeatable(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance()).getVersion();
+    String version = callWithRetries(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance())
+        .getVersion();
     return EtcdVersion.parse(version).map(EtcdVersion::confirmsProgress).orElse(false);
   }
 
@@ -115,8 +116,8 @@ final class EtcdChannel implements AutoCloseable {
     callbacks.close();
   }
 
-  private static CallOptions limited() {
+  private static CallOptions withDeadline() {
     return CallOptions.DEFAULT.withWaitForReady()
-        .withDeadlineAfter(Limits.CALL_MAX.toMillis(), TimeUnit.MILLISECONDS);
+        .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
   }
 }

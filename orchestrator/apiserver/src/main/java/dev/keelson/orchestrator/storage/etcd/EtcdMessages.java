@@ -15,8 +15,8 @@ import dev.keelson.api.proto.mvcc.KeyValue;
 import dev.keelson.orchestrator.storage.Attachment;
 import dev.keelson.orchestrator.storage.Keys;
 import dev.keelson.orchestrator.storage.Limits;
-import dev.keelson.orchestrator.storage.PageAnswer;
 import dev.keelson.orchestrator.storage.PageQuery;
+import dev.keelson.orchestrator.storage.PageResult;
 import dev.keelson.orchestrator.storage.StoreChange;
 import dev.keelson.orchestrator.storage.Stored;
 import dev.keelson.orchestrator.storage.Swap;
@@ -44,8 +44,8 @@ final class EtcdMessages {
     return RangeRequest.newBuilder().setKey(bytes(prefix)).setRangeEnd(end(prefix)).setCountOnly(true).build();
   }
 
-  static PageAnswer.Page page(RangeResponse response) {
-    return new PageAnswer.Page(response.getKvsList().stream().map(EtcdMessages::stored).toList(),
+  static PageResult.Page page(RangeResponse response) {
+    return new PageResult.Page(response.getKvsList().stream().map(EtcdMessages::stored).toList(),
         response.getHeader().getRevision(), response.getMore(), response.getCount());
   }
 
@@ -77,9 +77,9 @@ final class EtcdMessages {
 
   static Swap swap(TxnResponse response) {
     if (response.getSucceeded()) {
-      return new Swap.Made(response.getHeader().getRevision());
+      return new Swap.Succeeded(response.getHeader().getRevision());
     }
-    return new Swap.Lost(first(response.getResponses(0).getResponseRange().getKvsList()));
+    return new Swap.Conflict(first(response.getResponses(0).getResponseRange().getKvsList()));
   }
 
   static Optional<Stored> first(List<KeyValue> rows) {

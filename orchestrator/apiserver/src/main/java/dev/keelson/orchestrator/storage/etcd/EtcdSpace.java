@@ -31,7 +31,7 @@ final class EtcdSpace {
   }
 
   /** Whether a quarter of the quota would still be free; true if the quota is not known. */
-  boolean hasSpare(int bytes) {
+  boolean hasSpareQuota(int bytes) {
     var now = current();
     return now.getDbSizeQuota() <= 0 || now.getDbSizeInUse() + bytes < now.getDbSizeQuota() / 4 * 3;
   }
@@ -52,7 +52,7 @@ final class EtcdSpace {
   private void refresh() {
     var status = last.status();
     try {
-      status = channel.once(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+      status = channel.callOnce(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
     } catch (StatusRuntimeException _) {
       // The last report stays; the calls that need the store report the failure.
     } finally {

@@ -8,10 +8,10 @@ import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.api.proto.etcd.RangeResponse;
 import dev.keelson.api.proto.etcd.TxnRequest;
 import dev.keelson.orchestrator.storage.Attachment;
-import dev.keelson.orchestrator.storage.Found;
+import dev.keelson.orchestrator.storage.GetResult;
 import dev.keelson.orchestrator.storage.ObjectStore;
-import dev.keelson.orchestrator.storage.PageAnswer;
 import dev.keelson.orchestrator.storage.PageQuery;
+import dev.keelson.orchestrator.storage.PageResult;
 import dev.keelson.orchestrator.storage.SharedLeases;
 import dev.keelson.orchestrator.storage.StoreRefusals;
 import dev.keelson.orchestrator.storage.StoreWatch;
@@ -43,16 +43,16 @@ public final class EtcdStore implements ObjectStore {
   }
 
   @Override
-  public Found get(String key) {
+  public GetResult get(String key) {
     RangeResponse range = read(EtcdMessages.get(key));
-    return new Found(EtcdMessages.first(range.getKvsList()), range.getHeader().getRevision());
+    return new GetResult(EtcdMessages.first(range.getKvsList()), range.getHeader().getRevision());
   }
 
   @Override
   public OptionalLong create(String key, byte[] value, long ttlSeconds) {
     return switch (replace(key, value, 0, ttlSeconds)) {
-      case Swap.Made(long revision) -> OptionalLong.of(revision);
-      case Swap.Lost _ -> OptionalLong.empty();
+      case Swap.Succeeded(long revision) -> OptionalLong.of(revision);
+      case Swap.Conflict _ -> OptionalLong.empty();
     };
   }
 
@@ -70,15 +70,15 @@ public final class EtcdStore implements ObjectStore {
   @Override
   public void deleteRange(String from, String to) {
     try {
-      channel.repeatable(KVGrpc.getDeleteRangeMethod(), EtcdMessages.deleteRange(from, to));
+      channel.callWithRetries(KVGrpc.getDeleteRangeMethod(), EtcdMessages.deleteRange(from, to));
     } catch (StatusRuntimeException refused) {
       throw StoreRefusals.of(refused.getStatus());
     }
   }
 
   @Override
-  public boolean hasSpare(int bytes) {
-    return space.hasSpare(bytes);
+  public boolean hasSpareQuota(int bytes) {
+    return space.hasSpareQuota(bytes);
   }
 
   @Override
@@ -87,15 +87,15 @@ public final class EtcdStore implements ObjectStore {
   }
 
   @Override
-  public PageAnswer page(PageQuery query) {
+  public PageResult page(PageQuery query) {
     try {
-      return EtcdMessages.page(channel.repeatable(KVGrpc.getRangeMethod(), EtcdMessages.page(query)));
+      return EtcdMessages.page(channel.callWithRetries(KVGrpc.getRangeMethod(), EtcdMessages.page(query)));
     } catch (StatusRuntimeException refused) {
       if (StoreRefusals.isCompacted(refused.getStatus())) {
-        return new PageAnswer.Compacted();
+        return new PageResult.Compacted();
       }
       if (StoreRefusals.isFuture(refused.getStatus())) {
-        return new PageAnswer.Future();
+        return new PageResult.Future();
       }
       throw StoreRefusals.of(refused.getStatus());
     }
@@ -128,7 +128,7 @@ public final class EtcdStore implements ObjectStore {
   @Override
   public void compact(long revision) {
     try {
-      channel.repeatable(KVGrpc.getCompactMethod(), CompactionRequest.newBuilder().setRevision(revision).build());
+      channel.callWithRetries(KVGrpc.getCompactMethod(), CompactionRequest.newBuilder().setRevision(revision).build());
     } catch (StatusRuntimeException refused) {
       if (!StoreRefusals.isCompacted(refused.getStatus())) {
         throw StoreRefusals.of(refused.getStatus());
@@ -143,7 +143,7 @@ public final class EtcdStore implements ObjectStore {
 
   private Swap swap(TxnRequest request) {
     try {
-      return EtcdMessages.swap(channel.once(KVGrpc.getTxnMethod(), request));
+      return EtcdMessages.swap(channel.callOnce(KVGrpc.getTxnMethod(), request));
     } catch (StatusRuntimeException refused) {
       throw StoreRefusals.of(refused.getStatus());
     }
@@ -151,7 +151,7 @@ public final class EtcdStore implements ObjectStore {
 
   private RangeResponse read(RangeRequest request) {
     try {
-      return channel.repeatable(KVGrpc.getRangeMethod(), request);
+      return channel.callWithRetries(KVGrpc.getRangeMethod(), request);
     } catch (StatusRuntimeException refused) {
       throw StoreRefusals.of(refused.getStatus());
     }
@@ -159,7 +159,7 @@ public final class EtcdStore implements ObjectStore {
 
   private long grant(long seconds) {
     try {
-      return channel.once(LeaseGrpc.getLeaseGrantMethod(), LeaseGrantRequest.newBuilder().setTTL(seconds).build())
+      return channel.callOnce(LeaseGrpc.getLeaseGrantMethod(), LeaseGrantRequest.newBuilder().setTTL(seconds).build())
           .getID();
     } catch (StatusRuntimeException refused) {
       throw StoreRefusals.of(refused.getStatus());

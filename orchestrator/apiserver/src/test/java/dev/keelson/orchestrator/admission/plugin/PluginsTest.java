@@ -37,7 +37,7 @@ class PluginsTest {
   private Admission plugins(String... enabled) {
     return Plugins.standard(lookup, (_, verb, _, resource, _, name) -> permitted.contains(verb + " " + resource + " "
         + name), RandomGeneratorFactory.of("L64X128MixRandom").create(7), Extensions.NONE,
-        new Choice(Set.of(enabled), Set.of()), Release.LATEST);
+        new PluginFlags(Set.of(enabled), Set.of()), Release.LATEST);
   }
 
   private void admit(Review review) {
@@ -407,7 +407,7 @@ class PluginsTest {
   void plugins_can_be_turned_off() {
     var admission = Plugins.standard(lookup, (_, _, _, _, _, _) -> true,
         RandomGeneratorFactory.of("L64X128MixRandom").create(7), Extensions.NONE,
-        new Choice(Set.of(), Set.of("TaintNodesByCondition", "ValidatingAdmissionWebhook")), Release.LATEST);
+        new PluginFlags(Set.of(), Set.of("TaintNodesByCondition", "ValidatingAdmissionWebhook")), Release.LATEST);
     var node = Reviews.of("v1", "nodes").create("{'metadata':{'name':'w1'}}");
     admission.mutate(node);
     assertEquals("{'metadata':{'name':'w1'}}", text(node.object().orElseThrow()));
@@ -419,7 +419,7 @@ class PluginsTest {
     assertTrue(String.valueOf(unknown.getMessage())
         .startsWith("enable-admission-plugins plugin \"Nonsense\" is unknown"));
     var both = assertThrows(IllegalArgumentException.class,
-        () -> new Choice(Set.of("Priority"), Set.of("Priority")));
+        () -> new PluginFlags(Set.of("Priority"), Set.of("Priority")));
     assertEquals("Priority in enable-admission-plugins and disable-admission-plugins overlapped", both.getMessage());
   }
 

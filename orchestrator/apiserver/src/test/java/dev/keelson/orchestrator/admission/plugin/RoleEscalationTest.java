@@ -29,7 +29,7 @@ class RoleEscalationTest {
 
   private final RbacIndex index = new RbacIndex();
   private final Admission admission = new Admission(List.of(), List.of())
-      .with(new RoleEscalation(new Escalation(index, new RbacAuthorizer(index))));
+      .append(new RoleEscalation(new Escalation(index, new RbacAuthorizer(index))));
   private final Reviews roles = Reviews.of(V1, "roles").by(ANN);
   private final Reviews bindings = Reviews.of(V1, "rolebindings").by(ANN);
   private final Reviews clusterRoles = Reviews.of(V1, "clusterroles").by(ANN);

@@ -51,7 +51,7 @@ final class MutatingPoliciesTest {
   }
 
   private static List<String> errors(ObjectNode policy) {
-    return PolicyExpressions.ofMutating(MutatingAdmissionPolicy.of(
+    return PolicyExpressions.mutatingErrors(MutatingAdmissionPolicy.of(
         policy), MutatingAdmissionPolicy.ABSENT, Release.LATEST).stream()
         .map(FieldError::text).toList();
   }

@@ -57,8 +57,8 @@ final class ParameterAccessTest {
 
   @Test
   void a_selector_finds_cluster_scoped_parameters_for_a_write_in_a_namespace() {
-    assertEquals(1, new Parameters(lookup)
-        .of(ParamKind.of(Yaml.node("{apiVersion: v1, kind: Node}")), ParamRef.of(Yaml.node("{selector: {}}")), "n")
+    assertEquals(1, new ParameterResolver(lookup)
+        .resolve(ParamKind.of(Yaml.node("{apiVersion: v1, kind: Node}")), ParamRef.of(Yaml.node("{selector: {}}")), "n")
         .found().size());
   }
 }

@@ -19,7 +19,7 @@ import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.admissionregistration.v1.WebhookClientConfig;
-import dev.keelson.orchestrator.webhook.Caller.CallFailed;
+import dev.keelson.orchestrator.webhook.WebhookCaller.CallFailed;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -184,11 +184,11 @@ final class WebhooksTest {
   void conditions_are_checked_when_they_are_written() {
     var configuration = Yaml.object("{webhooks: [{matchConditions: [{expression: \"request.nme == 'b'\"}]}]}");
     assertEquals("webhooks[0].matchConditions[0].expression: Invalid value: \"request.nme == 'b'\": compilation failed:"
-        + " ERROR: <input>:1:8: undefined field 'nme'", ExpressionCheck.ofWebhooks(
+        + " ERROR: <input>:1:8: undefined field 'nme'", ExpressionCheck.webhookErrors(
             ApiObject.of(configuration), ApiObject.of(MissingNode.getInstance()), Release.LATEST)
         .getFirst().text().lines().findFirst().orElse(""));
     assertEquals(List.of(),
-        ExpressionCheck.ofWebhooks(ApiObject.of(
+        ExpressionCheck.webhookErrors(ApiObject.of(
             configuration), ApiObject.of(configuration.deepCopy()), Release.LATEST));
   }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class InverseTest {
   private static final Shape POD =
-      Registry.builtIn(Schema.load(), RuntimeConfig.USUAL).stored("", "pods").orElseThrow().shape();
+      Registry.builtIn(Schema.load(), RuntimeConfig.DEFAULT).stored("", "pods").orElseThrow().shape();
 
   /** The fields of one container. */
   @ParameterizedTest

@@ -54,7 +54,8 @@ final class AuditPolicyTest {
   void a_rule_matches_as_in_kubernetes(String rule, boolean pod, boolean log, boolean path) throws IOException {
     var policy = read(HEAD + "rules: [{level: Request, " + rule + "}]");
     assertEquals(List.of(pod, log, path),
-        List.of(POD, LOG, PATH).stream().map(request -> policy.of(request).level() == AuditLevel.REQUEST).toList());
+        List.of(POD, LOG, PATH).stream().map(request -> policy.recordingFor(request).level() == AuditLevel.REQUEST)
+        .toList());
   }
 
   @Test
@@ -68,8 +69,9 @@ final class AuditPolicyTest {
         """;
     var policy = AuditPolicy.read(
         Files.writeString(directory.resolve("policy.yaml"), text.replace("\n", "\r\n"), StandardCharsets.UTF_16));
-    assertEquals(new Recording(AuditLevel.REQUEST, Set.of(Stage.REQUEST_RECEIVED, Stage.PANIC), false), policy.of(POD));
-    assertEquals(new Recording(AuditLevel.METADATA, Set.of(Stage.REQUEST_RECEIVED), true), policy.of(PATH));
+    assertEquals(new Recording(AuditLevel.REQUEST, Set.of(Stage.REQUEST_RECEIVED, Stage.PANIC), false),
+        policy.recordingFor(POD));
+    assertEquals(new Recording(AuditLevel.METADATA, Set.of(Stage.REQUEST_RECEIVED), true), policy.recordingFor(PATH));
   }
 
   @ParameterizedTest

@@ -71,7 +71,7 @@ final class SinkTest {
     var sink = start(Mode.BATCH, new Batching(3, 2, Duration.ZERO, UNLIMITED), Truncation.OFF);
     assertTrue(sink.accept(event(0)) && sending.join());
     assertTrue(IntStream.range(1, 10).allMatch(number -> sink.accept(event(number))));
-    assertEquals(6, metrics.drops("buffered").sum());
+    assertEquals(6, metrics.dropCounter("buffered").sum());
     works.complete(true);
     finish(sink);
     assertEquals("[[{\"n\":0}], [{\"n\":1}, {\"n\":2}], [{\"n\":3}]]", batches.toString());
@@ -83,10 +83,10 @@ final class SinkTest {
     assertTrue(sink.accept(event(0)) && sending.join());
     var large = event(1).put("requestObject", "x".repeat(EventQueue.BYTES_MAX / 5));
     assertTrue(IntStream.range(0, 6).allMatch(_ -> sink.accept(large)));
-    assertEquals(2, metrics.drops("buffered").sum());
+    assertEquals(2, metrics.dropCounter("buffered").sum());
     works.complete(false);
     finish(sink);
-    assertEquals(5, metrics.drops("log").sum());
+    assertEquals(5, metrics.dropCounter("log").sum());
   }
 
   @Test
@@ -97,7 +97,7 @@ final class SinkTest {
       assertEquals(mode != Mode.BLOCKING_STRICT, sink.accept(event(0)));
       finish(sink);
     }
-    assertEquals(3, metrics.drops("log").sum());
+    assertEquals(3, metrics.dropCounter("log").sum());
   }
 
   @Test
@@ -120,7 +120,7 @@ final class SinkTest {
     assertTrue(sink.accept(event(1).put("requestURI", "x".repeat(100))));
     finish(sink);
     assertEquals(List.of(List.of("{\"n\":0,\"annotations\":{\"audit.k8s.io/truncated\":\"true\"}}")), batches);
-    assertEquals(1, metrics.drops("truncate").sum());
+    assertEquals(1, metrics.dropCounter("truncate").sum());
   }
 
   @Test

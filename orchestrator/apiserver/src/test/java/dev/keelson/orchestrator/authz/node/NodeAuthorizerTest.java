@@ -140,9 +140,9 @@ class NodeAuthorizerTest {
   @Test
   void a_node_lists_the_pods_that_run_on_it() {
     var all = attributes(NORTH, "list pods /");
-    assertTrue(authorizer.decide(all.selecting(Attributes.selected("spec.nodeName=north"))).isAllowed());
+    assertTrue(authorizer.decide(all.withSelected(Attributes.selected("spec.nodeName=north"))).isAllowed());
     for (var others : List.of("spec.nodeName=south", "spec.nodeName!=north", "spec.nodeName=", "metadata.name=p")) {
-      assertFalse(authorizer.decide(all.selecting(Attributes.selected(others))).isAllowed(), others);
+      assertFalse(authorizer.decide(all.withSelected(Attributes.selected(others))).isAllowed(), others);
     }
   }
 
@@ -154,7 +154,7 @@ class NodeAuthorizerTest {
     assertFalse(may("delete resourceslices.resource.k8s.io /other"));
     var all = attributes(NORTH, "deletecollection resourceslices.resource.k8s.io /");
     assertFalse(authorizer.decide(all).isAllowed());
-    assertTrue(authorizer.decide(all.selecting(Attributes.selected("spec.nodeName=north"))).isAllowed());
+    assertTrue(authorizer.decide(all.withSelected(Attributes.selected("spec.nodeName=north"))).isAllowed());
   }
 
   @Test

@@ -37,7 +37,7 @@ final class DeltaBaseTest {
       var delta = base.delta(text);
       if (delta.isPresent()) {
         similar++;
-        assertArrayEquals(text, DeltaBase.restored(base.bytes(), delta.get(), text.length));
+        assertArrayEquals(text, DeltaBase.applyDelta(base.bytes(), delta.get(), text.length));
       }
     }
     assertTrue(similar > 500 && similar < 1_500, "similar: " + similar);
@@ -54,7 +54,7 @@ final class DeltaBaseTest {
       var delta = base.delta(text).orElseThrow();
 
       assertTrue(delta.length <= 20, "bytes: " + delta.length);
-      assertArrayEquals(text, DeltaBase.restored(base.bytes(), delta, text.length));
+      assertArrayEquals(text, DeltaBase.applyDelta(base.bytes(), delta, text.length));
     }
   }
 }

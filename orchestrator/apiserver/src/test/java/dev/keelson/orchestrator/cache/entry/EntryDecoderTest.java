@@ -51,7 +51,7 @@ class EntryDecoderTest {
 
     assertSame(shared, entry.shared());
     assertEquals("{\"name\":\"a\",\"resourceVersion\":\"7\"}", shared.path("metadata").toString());
-    assertEquals(text(entry), entry.whole().toString());
+    assertEquals(text(entry), entry.fullTree().toString());
   }
 
   @Test
@@ -62,20 +62,20 @@ class EntryDecoderTest {
     Entry first = decoder.decode(stored(json.formatted("n1")));
     Entry second = decoder.decode(stored(json.formatted("n22")));
     assertNotSame(second.bytes(), second.bytes());
-    first.cool();
-    second.cool();
+    first.compress();
+    second.compress();
 
     assertEquals(json.formatted("n1").replace('\'', '"'), text(first));
     assertEquals(json.formatted("n22").replace('\'', '"'), text(second));
     assertEquals(Map.of("node", "n22"), second.fields());
-    assertEquals("10", second.at(10).shared().at("/metadata/resourceVersion").asText());
+    assertEquals("10", second.withRevision(10).shared().at("/metadata/resourceVersion").asText());
   }
 
   @Test
   void a_deletion_has_a_revision_of_its_own() {
-    Entry entry = decode("{'metadata':{'name':'a'},'data':{}}").at(12345);
+    Entry entry = decode("{'metadata':{'name':'a'},'data':{}}").withRevision(12345);
     assertEquals("{\"metadata\":{\"name\":\"a\",\"resourceVersion\":\"12345\"},\"data\":{}}", text(entry));
-    assertEquals("{\"metadata\":{\"name\":\"a\",\"resourceVersion\":\"6\"},\"data\":{}}", text(entry.at(6)));
+    assertEquals("{\"metadata\":{\"name\":\"a\",\"resourceVersion\":\"6\"},\"data\":{}}", text(entry.withRevision(6)));
     assertEquals("12345", entry.tree().path("metadata").path("resourceVersion").asText());
   }
 
@@ -106,9 +106,9 @@ class EntryDecoderTest {
     IntStream.range(0, 40_000).forEach(_ -> data.append((char) ('\u0100' + random.nextInt(letters))));
     Entry entry = decode("{'metadata':{'name':'a'},'data':'" + data + "'}");
     String warm = text(entry);
-    entry.cool();
+    entry.compress();
     assertEquals(warm, text(entry));
     assertEquals(warm.getBytes(StandardCharsets.UTF_8).length, entry.length());
-    assertEquals("8", entry.at(8).tree().at("/metadata/resourceVersion").asText());
+    assertEquals("8", entry.withRevision(8).tree().at("/metadata/resourceVersion").asText());
   }
 }

@@ -31,7 +31,7 @@ final class ProxyEndpointsTest {
 
   private Optional<String> first(String... addresses) {
     var all = Trees.json("{'addresses':[" + String.join(",", addresses) + "]}");
-    return proxies.firstPod(EndpointSubset.of(all).addresses(), "ns");
+    return proxies.firstPodAddress(EndpointSubset.of(all).addresses(), "ns");
   }
 
   @Test

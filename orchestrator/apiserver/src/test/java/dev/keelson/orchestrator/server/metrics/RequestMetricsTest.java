@@ -21,7 +21,7 @@ final class RequestMetricsTest {
   }
 
   private String page() {
-    return new String(new Registry(metrics.families()).page(), StandardCharsets.UTF_8);
+    return new String(new Registry(metrics.families()).render(), StandardCharsets.UTF_8);
   }
 
   private void assertLine(String line) {
@@ -49,7 +49,7 @@ final class RequestMetricsTest {
 
   @Test
   void a_watch_counts_while_it_lasts() {
-    var end = metrics.lasts(request("GET", "/api/v1/pods?watch=true"));
+    var end = metrics.startLongRunning(request("GET", "/api/v1/pods?watch=true"));
     var line = "apiserver_longrunning_requests{component=\"apiserver\",group=\"\",resource=\"pods\","
         + "scope=\"cluster\",subresource=\"\",verb=\"WATCH\",version=\"v1\"} ";
     assertLine(line + 1);
@@ -60,7 +60,7 @@ final class RequestMetricsTest {
   @Test
   void clients_cannot_make_up_series() {
     metrics.ended(request("GET", "/api/v1/made-up"), false, 404, Duration.ZERO, Optional.empty());
-    metrics.lasts(request("GET", "/api/v1/made-up?watch=1")).run();
+    metrics.startLongRunning(request("GET", "/api/v1/made-up?watch=1")).run();
     assertEquals("", page());
   }
 }

@@ -37,21 +37,21 @@ final class KubernetesCalls {
       case "fieldSelector", "labelSelector" -> Estimate.of(Range.exactly(Units.NEW_LIST)
           .plus(call.size(0).times(CHARACTER)).plus(call.size(0).times(REQUIREMENT)));
       case "isSorted", "indexOf", "lastIndexOf" -> Estimate.of(traversal(call.first()));
-      case "sum", "max", "min" -> ofItems(call.first());
+      case "sum", "max", "min" -> aggregate(call.first());
       case "url", "lowerAscii", "upperAscii", "substring", "trim" ->
           Estimate.of(call.first().size().times(CHARACTER), call.first().size());
-      case "replace" -> Estimate.of(call.first().size().times(2 * CHARACTER), Texts.replaced(call));
-      case "split" -> Estimate.of(call.first().size().times(2 * CHARACTER), new Range(0, pieces(call)));
-      case "join" -> Estimate.of(Texts.joined(call).times(CHARACTER), Texts.joined(call));
+      case "replace" -> Estimate.of(call.first().size().times(2 * CHARACTER), StringSizes.replaced(call));
+      case "split" -> Estimate.of(call.first().size().times(2 * CHARACTER), new Range(0, splitCount(call)));
+      case "join" -> Estimate.of(StringSizes.joined(call).times(CHARACTER), StringSizes.joined(call));
       case "find", "findAll" -> Estimate.of(match(call.first().size(), call.size(0)),
           new Range(0, call.first().size().most()));
       case "cidr", "isIP", "isCIDR", "quantity", "isQuantity", "semver", "isSemver", "format" ->
           Estimate.of(call.first().size().times(CHARACTER));
       case "ip" -> Estimate.of(call.self().isPresent() ? Range.ONE : call.size(0).times(CHARACTER));
       case "ip.isCanonical" -> Estimate.of(call.size(0).times(2 * CHARACTER));
-      case "containsIP" -> Estimate.of(ADDRESS.plus(ADDRESS).times(CHARACTER).plus(parsed(call)));
+      case "containsIP" -> Estimate.of(ADDRESS.plus(ADDRESS).times(CHARACTER).plus(parseCost(call)));
       case "containsCIDR" -> Estimate.of(ADDRESS.plus(ADDRESS).times(CHARACTER).plus(ADDRESS.times(CHARACTER))
-          .plus(Range.ONE).plus(parsed(call)));
+          .plus(Range.ONE).plus(parseCost(call)));
       case "validate" -> Estimate.of(match(call.size(0), Range.exactly(FORMAT_MAX)));
       case "_==_" -> areSmall(call) ? Estimate.of(Range.ONE) : null;
       default -> null;
@@ -76,20 +76,20 @@ final class KubernetesCalls {
   }
 
   /** Estimates an aggregate. For numbers and times the result has size 1, although its CEL type is dynamic. */
-  private static Estimate ofItems(Operand list) {
+  private static Estimate aggregate(Operand list) {
     return list.hasItems() && !list.hasTexts()
         ? Estimate.of(traversal(list), Range.ONE) : Estimate.of(traversal(list));
   }
 
   /** At worst each character becomes an item, unless the expression says how many there may be. */
-  private static long pieces(Call call) {
+  private static long splitCount(Call call) {
     return call.arguments().size() < 2 ? call.first().size().most()
         : call.argument(1).literal().filter(most -> most.getKind() == CelConstant.Kind.INT64_VALUE)
             .map(CelConstant::int64Value).orElseGet(() -> call.first().size().most());
   }
 
   /** Returns the cost of parsing the argument if it is a string. */
-  private static Range parsed(Call call) {
-    return call.argument(0).type().name().equals("string") ? call.size(0).times(CHARACTER) : Range.NOTHING;
+  private static Range parseCost(Call call) {
+    return call.argument(0).type().name().equals("string") ? call.size(0).times(CHARACTER) : Range.ZERO;
   }
 }

@@ -44,7 +44,7 @@ public final class Meter implements CelEvaluationListener {
   }
 
   /** Runs the evaluation that this meter belongs to. */
-  public <X extends Exception> Object during(ScopedValue.CallableOp<Object, X> evaluation) throws X {
+  public <X extends Exception> Object run(ScopedValue.CallableOp<Object, X> evaluation) throws X {
     return ScopedValue.where(CURRENT, this).call(evaluation);
   }
 
@@ -54,7 +54,7 @@ public final class Meter implements CelEvaluationListener {
   }
 
   /** Counts items that the current evaluation copies, or has created and passes on. */
-  public static void handle(long items) {
+  public static void countItems(long items) {
     count(items * VISITS_PER_ITEM);
   }
 

@@ -6,7 +6,7 @@ import com.google.common.math.LongMath;
 record Range(long least, long most) {
   static final Range UNKNOWN = new Range(0, Long.MAX_VALUE);
   static final Range ONE = exactly(1);
-  static final Range NOTHING = exactly(0);
+  static final Range ZERO = exactly(0);
 
   static Range exactly(long value) {
     return new Range(value, value);
@@ -26,7 +26,7 @@ record Range(long least, long most) {
     return new Range((long) Math.ceil(least * factor), (long) Math.ceil(most * factor));
   }
 
-  Range or(Range other) {
+  Range union(Range other) {
     return new Range(Math.min(least, other.least), Math.max(most, other.most));
   }
 }

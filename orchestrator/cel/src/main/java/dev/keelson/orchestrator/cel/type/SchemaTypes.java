@@ -27,28 +27,28 @@ public final class SchemaTypes {
    * Returns the type for a schema.
    *
    * @param name the name of an object type, and the prefix for nested types
-   * @param whole whether the value is an API object, with kind and metadata
+   * @param isResource whether the value is an API object, with kind and metadata
    */
-  public static Optional<Declared> of(String name, JSONSchemaProps schema, boolean whole) {
+  public static Optional<DeclType> of(String name, JSONSchemaProps schema, boolean isResource) {
     if (schema.xKubernetesIntOrString()) {
-      return Optional.of(Declared.simple(SimpleType.DYN, TEXT_MAX, 1));
+      return Optional.of(DeclType.simple(SimpleType.DYN, TEXT_MAX, 1));
     }
     return switch (schema.type()) {
-      case "array" -> part(name + ".@idx", JSONSchemaProps.of(schema.items()))
-          .map(item -> Declared.list(item, limit(schema.maxItems(), TEXT_MAX / (item.least() + 1))));
-      case "object" -> schema.additionalProperties().isObject() && !whole
-          ? part(name + ".@elem", JSONSchemaProps.of(schema.additionalProperties()))
-              .map(item -> Declared.map(item, limit(schema.maxProperties(), TEXT_MAX / (item.least() + 6))))
-          : Optional.of(object(name, whole ? withMetadata(schema) : schema));
+      case "array" -> nested(name + ".@idx", JSONSchemaProps.of(schema.items()))
+          .map(item -> DeclType.list(item, limit(schema.maxItems(), TEXT_MAX / (item.least() + 1))));
+      case "object" -> schema.additionalProperties().isObject() && !isResource
+          ? nested(name + ".@elem", JSONSchemaProps.of(schema.additionalProperties()))
+              .map(item -> DeclType.map(item, limit(schema.maxProperties(), TEXT_MAX / (item.least() + 6))))
+          : Optional.of(object(name, isResource ? withMetadata(schema) : schema));
       case "string" -> Optional.of(text(schema));
-      case "boolean" -> Optional.of(Declared.BOOL);
-      case "number" -> Optional.of(Declared.simple(SimpleType.DOUBLE, 0, 1));
-      case "integer" -> Optional.of(Declared.INT);
+      case "boolean" -> Optional.of(DeclType.BOOL);
+      case "number" -> Optional.of(DeclType.simple(SimpleType.DOUBLE, 0, 1));
+      case "integer" -> Optional.of(DeclType.INT);
       default -> Optional.empty();
     };
   }
 
-  private static Optional<Declared> part(String name, JSONSchemaProps schema) {
+  private static Optional<DeclType> nested(String name, JSONSchemaProps schema) {
     return of(name, schema, schema.xKubernetesEmbeddedResource());
   }
 
@@ -56,12 +56,12 @@ public final class SchemaTypes {
     return given.isPresent() ? Math.max(0, given.getAsLong()) : otherwise;
   }
 
-  private static Declared object(String name, JSONSchemaProps schema) {
-    var fields = new HashMap<String, Declared>();
+  private static DeclType object(String name, JSONSchemaProps schema) {
+    var fields = new HashMap<String, DeclType>();
     long least = 2;
     for (var property : schema.properties().entrySet()) {
       var field = Identifiers.expressible(property.getKey());
-      var type = part(name + "." + field.orElse("@"), property.getValue());
+      var type = nested(name + "." + field.orElse("@"), property.getValue());
       if (type.isPresent()) {
         field.ifPresent(known -> fields.put(known, type.get()));
         boolean required = property.getValue().defaultValue().isMissingNode()
@@ -69,7 +69,7 @@ public final class SchemaTypes {
         least += required ? property.getKey().length() + type.get().least() + 4 : 0;
       }
     }
-    return Declared.object(name, Map.copyOf(fields), least);
+    return DeclType.object(name, Map.copyOf(fields), least);
   }
 
   /** Adds apiVersion, kind and the name, which rules on an API object can always use. Other metadata is hidden. */
@@ -78,18 +78,18 @@ public final class SchemaTypes {
       return schema;
     }
     var metadata = JSONSchemaProps.empty().setType("object").setProperties(Map.of("name", TEXT, "generateName", TEXT));
-    var whole = JSONSchemaProps.empty().setProperties(schema.properties()).setRequired(schema.required());
-    whole.editProperties().putAll(Map.of("kind", TEXT, "apiVersion", TEXT, "metadata", metadata));
-    return whole;
+    var isResource = JSONSchemaProps.empty().setProperties(schema.properties()).setRequired(schema.required());
+    isResource.editProperties().putAll(Map.of("kind", TEXT, "apiVersion", TEXT, "metadata", metadata));
+    return isResource;
   }
 
-  private static Declared text(JSONSchemaProps schema) {
+  private static DeclType text(JSONSchemaProps schema) {
     return switch (schema.format()) {
-      case "byte" -> Declared.simple(SimpleType.BYTES, limit(schema.maxLength(), TEXT_MAX), 2);
-      case "duration" -> Declared.simple(SimpleType.DURATION, 32, 3);
-      case "date" -> Declared.simple(SimpleType.TIMESTAMP, 12, 12);
-      case "date-time" -> Declared.simple(SimpleType.TIMESTAMP, 32, 21);
-      default -> Declared.simple(SimpleType.STRING, schema.hasMaxLength()
+      case "byte" -> DeclType.simple(SimpleType.BYTES, limit(schema.maxLength(), TEXT_MAX), 2);
+      case "duration" -> DeclType.simple(SimpleType.DURATION, 32, 3);
+      case "date" -> DeclType.simple(SimpleType.TIMESTAMP, 12, 12);
+      case "date-time" -> DeclType.simple(SimpleType.TIMESTAMP, 32, 21);
+      default -> DeclType.simple(SimpleType.STRING, schema.hasMaxLength()
           ? limit(schema.maxLength(), 0) * UTF_8_MAX
           : longest(schema.enumValue()), 2);
     };

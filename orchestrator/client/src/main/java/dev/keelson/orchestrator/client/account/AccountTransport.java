@@ -43,11 +43,11 @@ public final class AccountTransport implements Transport, AutoCloseable {
   private final List<Path> kubeconfigs;
   private final LearnedServers learned;
   private final Transport own;
-  private final ApiClient program;
+  private final ApiClient ownClient;
   private final Account account;
   private final InstantSource clock;
 
-  private final ReentrantLock renewing = new ReentrantLock();
+  private final ReentrantLock renewalLock = new ReentrantLock();
   private volatile @Nullable Credentials credentials;
 
   /** @param closing closes the connections that only this token uses */
@@ -65,80 +65,80 @@ public final class AccountTransport implements Transport, AutoCloseable {
     this.kubeconfigs = List.copyOf(kubeconfigs);
     this.learned = learned;
     this.own = own;
-    this.program = new RestClient(own);
+    this.ownClient = new RestClient(own);
     this.account = account;
     this.clock = clock;
   }
 
   @Override
-  public Answer send(Request request) {
-    var way = servers();
-    var answer = way.send(request);
-    checkTokenRefused(answer.status(), way);
-    return answer;
+  public Response send(Request request) {
+    var transport = servers();
+    var response = transport.send(request);
+    checkTokenRefused(response.status(), transport);
+    return response;
   }
 
   @Override
-  public Flow open(Request request) {
-    var way = servers();
-    var flow = way.open(request);
-    checkTokenRefused(flow.status(), way);
-    return flow;
+  public StreamingResponse open(Request request) {
+    var transport = servers();
+    var stream = transport.open(request);
+    checkTokenRefused(stream.status(), transport);
+    return stream;
   }
 
   /** Discards the token after a 401, which means that the account or the cluster's keys were replaced. */
-  private void checkTokenRefused(int status, Transport way) {
+  private void checkTokenRefused(int status, Transport transport) {
     if (status != UNAUTHORIZED) {
       return;
     }
-    renewing.lock();
+    renewalLock.lock();
     try {
-      var known = credentials;
-      if (known != null && known.servers().equals(way)) {
-        credentials = new Credentials(known.servers(), known.closing(), Instant.EPOCH, Instant.EPOCH);
+      var current = credentials;
+      if (current != null && current.servers().equals(transport)) {
+        credentials = new Credentials(current.servers(), current.closing(), Instant.EPOCH, Instant.EPOCH);
       }
     } finally {
-      renewing.unlock();
+      renewalLock.unlock();
     }
   }
 
   /** Gets a new token, and reads the kubeconfig files again, after the cluster's keys were rotated. */
   public void renewAtNextRequest() {
-    renewing.lock();
+    renewalLock.lock();
     try {
-      var known = credentials;
-      if (known != null) {
-        credentials = new Credentials(known.servers(), known.closing(), Instant.EPOCH, known.end());
+      var current = credentials;
+      if (current != null) {
+        credentials = new Credentials(current.servers(), current.closing(), Instant.EPOCH, current.end());
       }
     } finally {
-      renewing.unlock();
+      renewalLock.unlock();
     }
   }
 
   private Transport servers() {
-    var known = credentials;
-    if (known != null && clock.instant().isBefore(known.renewal())) {
-      return known.servers();
+    var current = credentials;
+    if (current != null && clock.instant().isBefore(current.renewal())) {
+      return current.servers();
     }
-    renewing.lock();
+    renewalLock.lock();
     try {
-      return renewed();
+      return renewIfDue();
     } finally {
-      renewing.unlock();
+      renewalLock.unlock();
     }
   }
 
-  private Transport renewed() {
-    var known = credentials;
+  private Transport renewIfDue() {
+    var current = credentials;
     var now = clock.instant();
-    if (known != null && now.isBefore(known.renewal())) {
-      return known.servers(); // another thread has renewed it meanwhile
+    if (current != null && now.isBefore(current.renewal())) {
+      return current.servers(); // another thread has renewed it meanwhile
     }
     try {
       return replace(request(now));
     } catch (Refusal | Unreachable failed) {
-      if (known != null && now.isBefore(known.end())) {
-        return known.servers();
+      if (current != null && now.isBefore(current.end())) {
+        return current.servers();
       }
       // An unreachable or overloaded server is no reason to fall back.
       if (!(failed instanceof Refusal refusal) || refusal.code() >= 500
@@ -152,11 +152,11 @@ public final class AccountTransport implements Transport, AutoCloseable {
   }
 
   private Transport replace(Credentials fresh) {
-    var known = credentials;
+    var current = credentials;
     credentials = fresh;
-    if (known != null) { // let writes in flight finish, or their outcome would be unknown
+    if (current != null) { // let writes in flight finish, or their outcome would be unknown
       Workers.SYSTEM.named("replaced token").firstAfter(DRAIN_TIME).start(() -> {
-        known.closing().run();
+        current.closing().run();
         return Next.done();
       });
     }
@@ -166,11 +166,11 @@ public final class AccountTransport implements Transport, AutoCloseable {
   private Credentials request(Instant now) {
     var request = TokenRequest.create();
     request.editSpec().setExpirationSeconds(TOKEN_SECONDS);
-    var answer = token(request);
+    var response = token(request);
     // Ignores the expiry timestamp: if this machine's clock is days ahead, each request would fetch a new token.
-    var lifetime = Duration.ofSeconds(answer.spec().expirationSeconds().orElse(TOKEN_SECONDS));
+    var lifetime = Duration.ofSeconds(response.spec().expirationSeconds().orElse(TOKEN_SECONDS));
     try {
-      var ring = ServerRing.read(kubeconfigs, learned, account.program(), answer.status().token());
+      var ring = ServerRing.read(kubeconfigs, learned, account.program(), response.status().token());
       return new Credentials(ring, ring::close, now.plus(lifetime.multipliedBy(4).dividedBy(5)), now.plus(lifetime));
     } catch (IOException unreadable) {
       throw new Unreachable(String.valueOf(unreadable.getMessage()), unreadable);
@@ -179,27 +179,27 @@ public final class AccountTransport implements Transport, AutoCloseable {
 
   private TokenRequest token(TokenRequest request) {
     try {
-      return program.post(ServiceAccount.TYPE, account.key(), "token", request, TokenRequest.TYPE);
+      return ownClient.post(ServiceAccount.TYPE, account.key(), "token", request, TokenRequest.TYPE);
     } catch (Refusal refusal) {
       if (refusal.reason() != Reason.NOT_FOUND || !account.created()) {
         throw refusal;
       }
       create();
-      return program.post(ServiceAccount.TYPE, account.key(), "token", request, TokenRequest.TYPE);
+      return ownClient.post(ServiceAccount.TYPE, account.key(), "token", request, TokenRequest.TYPE);
     }
   }
 
   private void create() {
     var object = ServiceAccount.empty();
     object.editMetadata().setName(account.key().name()).setNamespace(account.key().namespace());
-    program.createIfAbsent(ServiceAccount.TYPE, account.key().namespace(), object);
+    ownClient.createIfAbsent(ServiceAccount.TYPE, account.key().namespace(), object);
   }
 
   @Override
   public void close() {
-    var known = credentials;
-    if (known != null) {
-      known.closing().run();
+    var current = credentials;
+    if (current != null) {
+      current.closing().run();
     }
   }
 }

@@ -72,8 +72,8 @@ public record Applier(ApiClient client, String fieldManager, String label, Strin
     if (object.isEmpty()) {
       return Pruned.ABSENT;
     }
-    var choice = ApiObject.of(object.get()).annotation(PRUNE);
-    if (!owns(object.get()) || (choice.isEmpty() ? id.holdsData() : !choice.equals("true"))) {
+    var pruneOverride = ApiObject.of(object.get()).annotation(PRUNE);
+    if (!owns(object.get()) || (pruneOverride.isEmpty() ? id.holdsData() : !pruneOverride.equals("true"))) {
       return Pruned.KEPT;
     }
     delete(location.orElseThrow(), object.get(), Deletion.background());
@@ -85,7 +85,7 @@ public record Applier(ApiClient client, String fieldManager, String label, Strin
   /** Deletes exactly this object, and not a later one with its name. */
   public void delete(Location location, ObjectNode object, Deletion deletion) {
     if (!ApiObject.of(object).isDeleting()) {
-      client.deleteIfThere(location.type(), location.key(), deletion.ifUid(ApiObject.of(object).uid()));
+      client.deleteIfExists(location.type(), location.key(), deletion.ifUid(ApiObject.of(object).uid()));
     }
   }
 }

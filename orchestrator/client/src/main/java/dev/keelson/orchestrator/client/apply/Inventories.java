@@ -50,7 +50,7 @@ public record Inventories(ApiClient client, String category) {
   }
 
   public void delete(String name) {
-    client.deleteIfThere(Secret.TYPE, new ObjectKey(NAMESPACE, name), Deletion.usual());
+    client.deleteIfExists(Secret.TYPE, new ObjectKey(NAMESPACE, name), Deletion.defaults());
   }
 
   /** A damaged line is skipped, so its object is not pruned. */

@@ -15,7 +15,7 @@ public record ServedResource(ResourceType type, boolean namespaced, Set<String> 
     aliases = Set.copyOf(aliases);
   }
 
-  public boolean takes(String... wanted) {
+  public boolean supportsVerbs(String... wanted) {
     return verbs.containsAll(Set.of(wanted));
   }
 }

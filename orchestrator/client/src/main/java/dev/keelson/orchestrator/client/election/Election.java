@@ -38,7 +38,7 @@ public final class Election implements AutoCloseable {
   private final ApiClient client;
   private final ObjectKey key;
   private final String identity;
-  private final ElectionTimes terms;
+  private final ElectionTimes configured;
   private final Takeover takeover;
   private final InstantSource clock;
   private final Supplier<AutoCloseable> work;
@@ -50,13 +50,13 @@ public final class Election implements AutoCloseable {
   private long pausedUntilNanos = SystemTime.CLOCK.monotonicNanos(); // no change of the lease ends this pause
   private boolean isWatching;
   private boolean isStoreFull; // a full store has refused a write in this round
-  private boolean leadsUnwritten;
+  private boolean leadsWithoutWrite;
   private Duration standbyPause = Duration.ZERO;
   private Optional<AutoCloseable> leading = Optional.empty();
-  private Instant renewed = Instant.MIN;
+  private Instant renewedAt = Instant.MIN;
   private String seenVersion = "";
-  private Instant seen = Instant.MIN;
-  private Optional<Lease> own = Optional.empty(); // the lease as this candidate has written it last
+  private Instant seenAt = Instant.MIN;
+  private Optional<Lease> ownLease = Optional.empty(); // the lease as this candidate has written it last
 
   private Election(ApiClient client, Candidate candidate, InstantSource clock, Supplier<AutoCloseable> work,
       BooleanSupplier afterRenewal) {
@@ -64,8 +64,8 @@ public final class Election implements AutoCloseable {
     this.client = client;
     this.key = candidate.lease();
     this.identity = candidate.identity();
-    this.terms = candidate.times();
-    this.granted = terms;
+    this.configured = candidate.times();
+    this.granted = configured;
     this.takeover = candidate.takeover();
     this.clock = clock;
     this.work = work;
@@ -108,8 +108,8 @@ public final class Election implements AutoCloseable {
     watch.close();
     stopListening.run();
     try {
-      var _ = worker.awaitEnd(terms.retry());
-    } catch (InterruptedException hurried) {
+      var _ = worker.awaitEnd(configured.retry());
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
@@ -124,8 +124,8 @@ public final class Election implements AutoCloseable {
     try {
       return Next.after(round());
     } catch (RuntimeException broken) {
-      LOG.error("Leader election for lease {} failed; will retry in {}", key, terms.retry(), broken);
-      return Next.after(terms.retry());
+      LOG.error("Leader election for lease {} failed; will retry in {}", key, configured.retry(), broken);
+      return Next.after(configured.retry());
     }
   }
 
@@ -136,29 +136,29 @@ public final class Election implements AutoCloseable {
     }
     if (takeover.isLeaving()) {
       resign("its server is short of disk space, or its machine is shutting down");
-      return terms.retry();
+      return configured.retry();
     }
-    standbyPause = terms.retry();
+    standbyPause = configured.retry();
     var began = clock.instant();
     isStoreFull = false;
     boolean written = renew() || acquireOrRenew();
-    leadsUnwritten = !written && isStoreFull && mayLeadUnwritten();
-    boolean held = written || leadsUnwritten;
-    if (held && isOver(began, granted.renewDeadline())) {
+    leadsWithoutWrite = !written && isStoreFull && mayLeadWithoutWrite();
+    boolean held = written || leadsWithoutWrite;
+    if (held && hasElapsed(began, granted.renewDeadline())) {
       return Duration.ZERO; // the response is so late that another candidate may have the lease by now
     }
     if (held) {
-      renewed = clock.instant();
+      renewedAt = clock.instant();
       if (leading.isEmpty()) {
         LOG.info("{} became the leader of lease {}", identity, key);
         leading = Optional.of(work.get());
       }
       if (!afterRenewal.getAsBoolean()) {
         resign("it cannot do the leader's work");
-        pausedUntilNanos = SystemTime.CLOCK.monotonicNanos() + terms.renewDeadline().toNanos();
-        return terms.renewDeadline();
+        pausedUntilNanos = SystemTime.CLOCK.monotonicNanos() + configured.renewDeadline().toNanos();
+        return configured.renewDeadline();
       }
-    } else if (leading.isPresent() && isOver(renewed, granted.renewDeadline())) {
+    } else if (leading.isPresent() && hasElapsed(renewedAt, granted.renewDeadline())) {
       stepDown("the lease could not be renewed");
     }
     return held ? granted.renewal() : standbyPause;
@@ -166,8 +166,8 @@ public final class Election implements AutoCloseable {
 
   /** Renews without reading first, from the lease last written. Fails if another client has written it since. */
   private boolean renew() {
-    var known = own;
-    own = Optional.empty();
+    var known = ownLease;
+    ownLease = Optional.empty();
     try {
       return leading.isPresent() && known.isPresent() && write(known.get(), false);
     } catch (Unreachable broken) {
@@ -177,7 +177,7 @@ public final class Election implements AutoCloseable {
   }
 
   /** Whether to lead although the store is full. The linearizable read also proves contact with a majority. */
-  private boolean mayLeadUnwritten() {
+  private boolean mayLeadWithoutWrite() {
     try {
       var lease = client.find(Lease.TYPE, key).orElseGet(Lease::empty);
       return takeover.leadsWhileStoreIsFull(lease, holder(lease), identity, clock.instant());
@@ -187,7 +187,7 @@ public final class Election implements AutoCloseable {
     }
   }
 
-  private boolean isOver(Instant since, Duration time) {
+  private boolean hasElapsed(Instant since, Duration time) {
     return since.equals(Instant.MIN) || !clock.instant().isBefore(since.plus(time));
   }
 
@@ -204,7 +204,7 @@ public final class Election implements AutoCloseable {
       if (holder.equals(identity)) {
         return leading.isPresent() ? write(lease, false) : takeover.acquire(() -> write(lease, false));
       }
-      if (leading.isPresent() && !leadsUnwritten) {
+      if (leading.isPresent() && !leadsWithoutWrite) {
         stepDown(holder + " holds the lease");
         return false;
       }
@@ -216,7 +216,7 @@ public final class Election implements AutoCloseable {
   }
 
   private boolean tryTakeOver(Lease lease, String holder) {
-    if (takeover.isDue(lease, holder, clock.instant())) {
+    if (takeover.mayTakeEarly(lease, holder, clock.instant())) {
       LOG.info("Taking lease {} before it expires: the server of its holder {} has stopped responding", key, holder);
     } else if (!hasExpired(lease)) {
       standbyPause = untilOverdue(lease);
@@ -224,16 +224,16 @@ public final class Election implements AutoCloseable {
     }
     boolean acquired = takeover.acquire(() -> write(lease, true));
     if (acquired) {
-      takeover.changedHands(clock.instant());
+      takeover.recordHandover(clock.instant());
     }
     return acquired;
   }
 
   /** Returns the pause until the holder's renewal is overdue, or the retry period while there is no watch. */
   private Duration untilOverdue(Lease lease) {
-    var patience = Collections.min(List.of(terms.renewal().plus(terms.retry()), leaseTime(lease)));
-    var left = Duration.between(clock.instant(), seen.plus(patience));
-    return isWatching && left.compareTo(terms.retry()) > 0 ? left : terms.retry();
+    var maxWait = Collections.min(List.of(configured.renewal().plus(configured.retry()), leaseTime(lease)));
+    var left = Duration.between(clock.instant(), seenAt.plus(maxWait));
+    return isWatching && left.compareTo(configured.retry()) > 0 ? left : configured.retry();
   }
 
   private static String holder(Lease lease) {
@@ -245,11 +245,11 @@ public final class Election implements AutoCloseable {
    * renews meanwhile, the takeover fails with a version conflict.
    */
   private boolean hasExpired(Lease lease) {
-    var end = seen.plus(leaseTime(lease));
+    var end = seenAt.plus(leaseTime(lease));
     var left = Duration.between(clock.instant(), end);
-    var patience = left.isPositive() && left.compareTo(terms.retry()) < 0 ? left : Duration.ZERO;
+    var maxWait = left.isPositive() && left.compareTo(configured.retry()) < 0 ? left : Duration.ZERO;
     try {
-      return Wait.atMost(patience).every(patience).until(() -> !clock.instant().isBefore(end))
+      return Wait.atMost(maxWait).every(maxWait).until(() -> !clock.instant().isBefore(end))
           && !Thread.currentThread().isInterrupted();
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
@@ -261,36 +261,36 @@ public final class Election implements AutoCloseable {
     var version = lease.metadata().resourceVersion();
     if (!version.equals(seenVersion)) {
       seenVersion = version;
-      seen = clock.instant();
+      seenAt = clock.instant();
     }
   }
 
   private Duration leaseTime(Lease lease) {
-    return Duration.ofSeconds(lease.spec().leaseDurationSeconds().orElse(leaseSeconds(terms)));
+    return Duration.ofSeconds(lease.spec().leaseDurationSeconds().orElse(leaseSeconds(configured)));
   }
 
   private static int leaseSeconds(ElectionTimes times) {
     return Math.toIntExact(times.lease().toSeconds());
   }
 
-  private boolean write(Lease lease, boolean isNew) {
+  private boolean write(Lease lease, boolean isTakeover) {
     var spec = lease.editSpec();
     var now = clock.instant();
-    if (isNew) {
+    if (isTakeover) {
       spec.setAcquireTime(now).setLeaseTransitions(spec.leaseTransitions().orElse(0) + 1);
     }
-    var times = takeover.times(terms);
+    var times = takeover.times(configured);
     spec.setHolderIdentity(identity).setLeaseDurationSeconds(leaseSeconds(times)).setRenewTime(now);
     takeover.annotate(lease, identity);
     try {
       var written = client.update(Lease.TYPE, lease);
       observe(written);
-      own = Optional.of(written);
+      ownLease = Optional.of(written);
       granted = times;
       return true;
-    } catch (Refusal lost) {
-      isStoreFull = lost.isStoreFull();
-      LOG.debug("{}: {}", key, lost.text());
+    } catch (Refusal refusal) {
+      isStoreFull = refusal.isStoreFull();
+      LOG.debug("{}: {}", key, refusal.text());
       return false;
     }
   }
@@ -299,16 +299,16 @@ public final class Election implements AutoCloseable {
     var lease = Lease.empty();
     lease.editMetadata().setName(key.name()).setNamespace(key.namespace());
     var now = clock.instant();
-    lease.editSpec().setHolderIdentity(identity).setLeaseDurationSeconds(leaseSeconds(terms))
+    lease.editSpec().setHolderIdentity(identity).setLeaseDurationSeconds(leaseSeconds(configured))
         .setAcquireTime(now).setRenewTime(now).setLeaseTransitions(0);
     takeover.annotate(lease, identity);
     try {
       observe(client.create(Lease.TYPE, key.namespace(), lease));
-      granted = terms;
+      granted = configured;
       return true;
-    } catch (Refusal lost) {
-      isStoreFull = lost.isStoreFull();
-      LOG.debug("{}: {}", key, lost.text());
+    } catch (Refusal refusal) {
+      isStoreFull = refusal.isStoreFull();
+      LOG.debug("{}: {}", key, refusal.text());
       return false;
     }
   }
@@ -324,7 +324,7 @@ public final class Election implements AutoCloseable {
     var work = leading;
     leading = Optional.empty();
     work.ifPresent(held -> {
-      takeover.changedHands(clock.instant());
+      takeover.recordHandover(clock.instant());
       LOG.warn("{} is no longer the leader of lease {}: {}", identity, key, why);
       try {
         held.close();

@@ -12,7 +12,7 @@ import java.time.Duration;
  */
 public record ElectionTimes(Duration lease, Duration renewDeadline, Duration retry) {
   /** The Kubernetes defaults. */
-  public static final ElectionTimes USUAL =
+  public static final ElectionTimes DEFAULT =
       new ElectionTimes(Duration.ofSeconds(15), Duration.ofSeconds(10), Duration.ofSeconds(2));
 
   public ElectionTimes {

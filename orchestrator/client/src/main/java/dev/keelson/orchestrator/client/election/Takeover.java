@@ -20,14 +20,14 @@ public final class Takeover {
   /** After a takeover, hung holders get the whole lease time, so that repeated stalls do not move the work around. */
   private static final Duration BACKOFF = Duration.ofMinutes(10);
 
-  private static final int SLOWER_ALONE = 4;
+  private static final int SINGLE_SERVER_FACTOR = 4;
 
-  private final Optional<Servers> servers;
+  private final Optional<ServerHealth> servers;
   private final Optional<Fence> fence;
-  private Instant patientUntil = Instant.MIN;
+  private Instant backoffUntil = Instant.MIN;
   private boolean hasLed;
 
-  private Takeover(Optional<Servers> servers, Optional<Fence> fence) {
+  private Takeover(Optional<ServerHealth> servers, Optional<Fence> fence) {
     this.servers = servers;
     this.fence = fence;
   }
@@ -38,12 +38,12 @@ public final class Takeover {
   }
 
   /** Takes over early from a hung or down server. Suits work that consists of API writes, which can be fenced. */
-  public static Takeover fenced(Servers servers, Fence fence) {
+  public static Takeover fenced(ServerHealth servers, Fence fence) {
     return new Takeover(Optional.of(servers), Optional.of(fence));
   }
 
   /** Takes over early from a down server. Suits work that cannot be fenced but is harmless on an isolated server. */
-  public static Takeover whenDown(Servers servers) {
+  public static Takeover whenDown(ServerHealth servers) {
     return new Takeover(Optional.of(servers), Optional.empty());
   }
 
@@ -60,9 +60,10 @@ public final class Takeover {
    * Lengthens the times on a cluster's only server, to save disk writes. That is safe: no candidate can work while it
    * is down, and after a restart it takes its Leases back at once.
    */
-  ElectionTimes times(ElectionTimes usual) {
-    return fence.isEmpty() || servers.filter(Servers::isAlone).isEmpty() ? usual : new ElectionTimes(
-        usual.lease().multipliedBy(SLOWER_ALONE), usual.renewDeadline().multipliedBy(SLOWER_ALONE), usual.retry());
+  ElectionTimes times(ElectionTimes configured) {
+    return fence.isEmpty() || servers.filter(ServerHealth::isAlone).isEmpty() ? configured : new ElectionTimes(
+        configured.lease().multipliedBy(SINGLE_SERVER_FACTOR), configured.renewDeadline()
+        .multipliedBy(SINGLE_SERVER_FACTOR), configured.retry());
   }
 
   void annotate(Lease lease, String identity) {
@@ -70,7 +71,7 @@ public final class Takeover {
   }
 
   /** Whether another holder's Lease may be taken now. */
-  boolean isDue(Lease lease, String holder, Instant now) {
+  boolean mayTakeEarly(Lease lease, String holder, Instant now) {
     var parts = lease.annotation(ANNOTATION).split("/", 2);
     if (servers.isEmpty() || parts.length != 2 || !parts[1].equals(holder)) {
       return false;
@@ -80,7 +81,7 @@ public final class Takeover {
     }
     return switch (servers.get().stateOf(parts[0])) {
       case NOT_LOST -> false;
-      case HUNG -> fence.isPresent() && now.isAfter(patientUntil);
+      case HUNG -> fence.isPresent() && now.isAfter(backoffUntil);
       case DOWN -> true;
     };
   }
@@ -92,12 +93,13 @@ public final class Takeover {
    */
   boolean leadsWhileStoreIsFull(Lease lease, String holder, String identity, Instant now) {
     return fence.isEmpty() && servers.isPresent()
-        && (holder.isEmpty() ? servers.get().leadsStore() : holder.equals(identity) || isDue(lease, holder, now));
+        && (holder.isEmpty() ? servers.get().leadsStore() : holder.equals(identity)
+            || mayTakeEarly(lease, holder, now));
   }
 
   /** Records that this candidate has taken the Lease from another holder, or has lost it. */
-  void changedHands(Instant now) {
-    patientUntil = now.plus(BACKOFF);
+  void recordHandover(Instant now) {
+    backoffUntil = now.plus(BACKOFF);
   }
 
   /**
@@ -112,7 +114,7 @@ public final class Takeover {
   }
 
   boolean isLeaving() {
-    return servers.filter(Servers::isLeaving).isPresent();
+    return servers.filter(ServerHealth::isLeaving).isPresent();
   }
 
   boolean isFencedOut() {

@@ -22,6 +22,6 @@ public interface VirtualAddresses {
    * @param client a client of this machine's API server, so that only a server that works can hold the address
    * @throws dev.keelson.base.UserError if the address is new to the cluster and another machine uses it
    */
-  AutoCloseable share(String address, String own, ApiClient client, Servers servers, InstantSource clock)
+  AutoCloseable share(String address, String own, ApiClient client, ServerHealth servers, InstantSource clock)
       throws InterruptedException;
 }

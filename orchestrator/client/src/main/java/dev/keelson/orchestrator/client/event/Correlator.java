@@ -15,25 +15,25 @@ import java.util.Set;
  * "events" uses it.
  */
 final class Correlator {
-  private final Map<Spam, Bucket> buckets = remembered();
-  private final Map<Family, Similar> families = remembered();
-  private final Map<Same, Written> written = remembered();
+  private final Map<SpamKey, Bucket> buckets = lruMap();
+  private final Map<AggregateKey, Similar> families = lruMap();
+  private final Map<EventKey, Written> written = lruMap();
 
-  sealed interface Verdict {
-    record Drop() implements Verdict {}
+  sealed interface Action {
+    record Drop() implements Action {}
 
-    record Create(Same same, String message) implements Verdict {}
+    record Create(EventKey same, String message) implements Action {}
 
     /** Updates the count of an existing Event. */
-    record Count(Same same, Written written, String message) implements Verdict {}
+    record Count(EventKey same, Written written, String message) implements Action {}
   }
 
-  record Spam(EventSource source, Subject about) {}
+  record SpamKey(EventSource source, Subject about) {}
 
-  record Family(EventSource source, Subject about, EventType type, String reason) {}
+  record AggregateKey(EventSource source, Subject about, EventType type, String reason) {}
 
   /** The key of events that are counted as repetitions of one Event. */
-  record Same(Family family, String part, String message) {}
+  record EventKey(AggregateKey family, String part, String message) {}
 
   record Written(String name, int count) {}
 
@@ -57,21 +57,21 @@ final class Correlator {
 
   private record Similar(Set<String> messages, Instant last) {}
 
-  Verdict correlate(EventSource source, ObjectEvent event) {
-    var about = event.about().whateverVersion();
-    if (!buckets.computeIfAbsent(new Spam(source, about), _ -> new Bucket(event.at())).take(event.at())) {
-      return new Verdict.Drop();
+  Action correlate(EventSource source, ObjectEvent event) {
+    var about = event.about().withoutVersion();
+    if (!buckets.computeIfAbsent(new SpamKey(source, about), _ -> new Bucket(event.at())).take(event.at())) {
+      return new Action.Drop();
     }
-    var family = new Family(source, about, event.type(), event.reason());
-    boolean many = isOneOfMany(family, event);
-    var same = new Same(family, event.part(), many ? "" : event.message());
-    var text = many ? "(combined from similar events): " + event.message() : event.message();
+    var family = new AggregateKey(source, about, event.type(), event.reason());
+    boolean combine = recordSimilar(family, event);
+    var same = new EventKey(family, event.part(), combine ? "" : event.message());
+    var text = combine ? "(combined from similar events): " + event.message() : event.message();
     return Optional.ofNullable(written.get(same))
-        .<Verdict>map(before -> new Verdict.Count(same, new Written(before.name(), before.count() + 1), text))
-        .orElseGet(() -> new Verdict.Create(same, text));
+        .<Action>map(before -> new Action.Count(same, new Written(before.name(), before.count() + 1), text))
+        .orElseGet(() -> new Action.Create(same, text));
   }
 
-  private boolean isOneOfMany(Family family, ObjectEvent event) {
+  private boolean recordSimilar(AggregateKey family, ObjectEvent event) {
     var similar = families.get(family);
     if (similar == null || Duration.between(similar.last(), event.at()).compareTo(Limits.SIMILAR_WINDOW) > 0) {
       similar = new Similar(new HashSet<>(), event.at());
@@ -83,22 +83,22 @@ final class Correlator {
     return similar.messages().size() >= Limits.SIMILAR_MAX;
   }
 
-  void written(Same same, Written now) {
+  void recordWritten(EventKey same, Written now) {
     written.put(same, now);
   }
 
   /** Forgets a deleted Event, so that the next occurrence creates a new one. */
-  void forget(Same same) {
+  void forget(EventKey same) {
     written.remove(same);
   }
 
-  private static <K, V> Map<K, V> remembered() {
+  private static <K, V> Map<K, V> lruMap() {
     return new LinkedHashMap<>(16, 0.75f, true) {
       private static final long serialVersionUID = 1;
 
       @Override
       protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-        return size() > Limits.REMEMBERED_MAX;
+        return size() > Limits.CACHE_SIZE;
       }
     };
   }

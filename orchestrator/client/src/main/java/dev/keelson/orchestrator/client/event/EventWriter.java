@@ -7,7 +7,7 @@ import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.Unreachable;
-import dev.keelson.orchestrator.client.event.Correlator.Verdict;
+import dev.keelson.orchestrator.client.event.Correlator.Action;
 import dev.keelson.orchestrator.client.event.Correlator.Written;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Reason;
@@ -26,7 +26,7 @@ public final class EventWriter implements AutoCloseable {
 
   private final ApiClient client;
   private final InstantSource clock;
-  private final BlockingQueue<SourcedEvent> waiting = new ArrayBlockingQueue<>(Limits.WAITING_MAX);
+  private final BlockingQueue<SourcedEvent> waiting = new ArrayBlockingQueue<>(Limits.QUEUE_SIZE);
   private final Correlator correlator = new Correlator();
   private final Worker worker;
 
@@ -87,30 +87,30 @@ public final class EventWriter implements AutoCloseable {
 
   private void write(EventSource source, ObjectEvent event) {
     switch (correlator.correlate(source, event)) {
-      case Verdict.Drop() -> { }
-      case Verdict.Create create -> create(source, event, create);
-      case Verdict.Count count -> count(source, event, count);
+      case Action.Drop() -> { }
+      case Action.Create create -> create(source, event, create);
+      case Action.Count count -> count(source, event, count);
     }
   }
 
-  private void create(EventSource source, ObjectEvent event, Verdict.Create create) {
+  private void create(EventSource source, ObjectEvent event, Action.Create create) {
     var created = client.create(Event.TYPE, event.namespace(), event.event(source, create.message()));
-    correlator.written(create.same(), new Written(created.name(), 1));
+    correlator.recordWritten(create.same(), new Written(created.name(), 1));
   }
 
-  private void count(EventSource source, ObjectEvent event, Verdict.Count count) {
+  private void count(EventSource source, ObjectEvent event, Action.Count count) {
     var body = Event.empty().setCount(count.written().count())
         .setMessage(count.message()).setLastTimestamp(event.at());
     try {
       client.patch(Event.TYPE, new ObjectKey(event.namespace(), count.written().name()), Patch.strategic(body));
-      correlator.written(count.same(), count.written());
+      correlator.recordWritten(count.same(), count.written());
     } catch (Refusal refused) {
       if (refused.reason() != Reason.NOT_FOUND) {
         throw refused;
       }
       // The Event has expired: the server keeps events for an hour.
       correlator.forget(count.same());
-      create(source, event, new Verdict.Create(count.same(), count.message()));
+      create(source, event, new Action.Create(count.same(), count.message()));
     }
   }
 }

@@ -5,10 +5,10 @@ import java.time.Duration;
 /** The limits of events; the same as in client-go's correlator. */
 final class Limits {
   /** The queue's capacity; further events are dropped. */
-  static final int WAITING_MAX = 1_000;
+  static final int QUEUE_SIZE = 1_000;
 
   /** The size of the LRU caches that recognize repeated events. */
-  static final int REMEMBERED_MAX = 4_096;
+  static final int CACHE_SIZE = 4_096;
 
   /** The burst of events that one source may report about one object. */
   static final int BURST = 25;

@@ -22,7 +22,7 @@ record ObjectEvent(Subject about, String part, EventType type, String reason, St
           object.metadata().resourceVersion());
     }
 
-    Subject whateverVersion() {
+    Subject withoutVersion() {
       return new Subject(apiVersion, kind, namespace, name, uid, "");
     }
   }

@@ -24,7 +24,7 @@ public record FileClient(Transport transport) {
   public static final int ALREADY_STORED = 200;
 
   /** Below the API server's limit for a request body. */
-  private static final int UPLOAD_PIECE_BYTES = 2 << 20;
+  private static final int UPLOAD_CHUNK_BYTES = 2 << 20;
   private static final Backoff POLLING = new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1));
 
   /** Which servers a request is for: the one that receives it, or all. */
@@ -38,8 +38,8 @@ public record FileClient(Transport transport) {
    */
   public List<String> upload(Path source, SharedFile file) throws IOException, InterruptedException {
     try (var in = Files.newInputStream(source)) {
-      for (long offset = 0; offset < file.size(); offset += UPLOAD_PIECE_BYTES) {
-        if (send("PUT", file, "offset=" + offset, in.readNBytes(UPLOAD_PIECE_BYTES)).status() == ALREADY_STORED) {
+      for (long offset = 0; offset < file.size(); offset += UPLOAD_CHUNK_BYTES) {
+        if (send("PUT", file, "offset=" + offset, in.readNBytes(UPLOAD_CHUNK_BYTES)).status() == ALREADY_STORED) {
           break;
         }
       }
@@ -55,15 +55,16 @@ public record FileClient(Transport transport) {
   private List<ServerCopy> awaitFailures(SharedFile file, Scope scope) throws IOException, InterruptedException {
     var isFirst = new AtomicBoolean(true);
     List<ServerCopy> copies = Wait.forever().backingOff(POLLING).<List<ServerCopy>, IOException>untilPresent(
-        () -> Optional.of(copy(file, scope, isFirst.getAndSet(false)))
+        () -> Optional.of(requestCopies(file, scope, isFirst.getAndSet(false)))
             .filter(all -> all.stream().noneMatch(ServerCopy::pending))).orElseThrow();
     return copies.stream().filter(copy -> !copy.failure().isEmpty()).toList();
   }
 
   /** Asks servers to get a copy, without waiting for it. With {@code retry}, they forget an earlier failure. */
-  public List<ServerCopy> copy(SharedFile file, Scope scope, boolean retry) throws IOException, InterruptedException {
-    var answer = send("POST", file, "local=" + (scope == Scope.SERVER) + "&retry=" + retry, new byte[0]);
-    return List.of(RecordJson.decode(answer.body(), ServerCopy[].class));
+  public List<ServerCopy> requestCopies(SharedFile file, Scope scope, boolean retry) throws IOException,
+      InterruptedException {
+    var response = send("POST", file, "local=" + (scope == Scope.SERVER) + "&retry=" + retry, new byte[0]);
+    return List.of(RecordJson.decode(response.body(), ServerCopy[].class));
   }
 
   /** Downloads the file and replaces the target atomically. After a failure, another call resumes the transfer. */
@@ -78,11 +79,12 @@ public record FileClient(Transport transport) {
         "offset=" + offset + "&local=" + (scope == Scope.SERVER) + "&suspect=" + suspect, new byte[0]).body();
   }
 
-  private Transport.Answer send(String method, SharedFile file, String query, byte[] body)
+  private Transport.Response send(String method, SharedFile file, String query, byte[] body)
       throws IOException, InterruptedException {
-    Transport.Answer answer;
+    Transport.Response response;
     try {
-      answer = transport.send(new Transport.Request(method, PATH + file.sha256() + "?size=" + file.size() + "&" + query,
+      response =
+          transport.send(new Transport.Request(method, PATH + file.sha256() + "?size=" + file.size() + "&" + query,
           body.length == 0 ? "" : CONTENT_TYPE, body));
     } catch (Unreachable failed) {
       if (Thread.interrupted()) {
@@ -90,18 +92,18 @@ public record FileClient(Transport transport) {
       }
       throw new IOException(failed.getMessage() + "; check that the server runs", failed);
     }
-    if (answer.status() == 404) {
+    if (response.status() == 404) {
       throw new IOException("the server's release does not support shared files: upgrade and restart it");
     }
-    if (answer.status() >= 300) {
-      throw new IOException(message(answer).orElse("the server responded with status " + answer.status()));
+    if (response.status() >= 300) {
+      throw new IOException(message(response).orElse("the server responded with status " + response.status()));
     }
-    return answer;
+    return response;
   }
 
-  private static Optional<String> message(Transport.Answer answer) {
+  private static Optional<String> message(Transport.Response response) {
     try {
-      return Optional.of(Status.of(RecordJson.decode(answer.body(), JsonNode.class)).message())
+      return Optional.of(Status.of(RecordJson.decode(response.body(), JsonNode.class)).message())
           .filter(text -> !text.isEmpty());
     } catch (IOException notJson) {
       return Optional.empty();

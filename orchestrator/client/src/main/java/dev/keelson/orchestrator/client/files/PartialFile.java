@@ -17,39 +17,40 @@ public record PartialFile(SharedFile file, Path target) {
   @FunctionalInterface
   public interface Source {
     /** Returns some bytes from the offset. With {@code suspect}, the server also starts verifying its copy. */
-    byte[] piece(SharedFile file, long offset, boolean suspect) throws IOException, InterruptedException;
+    byte[] readChunk(SharedFile file, long offset, boolean suspect) throws IOException, InterruptedException;
   }
 
-  public Path draft() {
+  public Path partFile() {
     return target.resolveSibling("." + target.getFileName() + ".part");
   }
 
   public long received() {
-    return draft().toFile().length();
+    return partFile().toFile().length();
   }
 
-  public void write(long offset, byte[] piece) throws IOException {
-    if (offset < 0 || offset > received() || piece.length == 0 || piece.length > file.size() - offset) {
-      throw new IOException("the piece of " + piece.length + " bytes at offset " + offset + " does not continue "
-          + draft() + ": send the file again");
+  public void write(long offset, byte[] chunk) throws IOException {
+    if (offset < 0 || offset > received() || chunk.length == 0 || chunk.length > file.size() - offset) {
+      throw new IOException("the piece of " + chunk.length + " bytes at offset " + offset + " does not continue "
+          + partFile() + ": send the file again");
     }
     var directory = Files.createDirectories(target.toAbsolutePath().resolveSibling(""));
     try {
       // Checked for each chunk, because other processes write to the disk too.
       DiskReserve.require(directory, file.size() - received());
-      if (Files.notExists(draft())) {
-        Files.createFile(draft(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      if (Files.notExists(partFile())) {
+        Files.createFile(partFile(),
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
       }
-      try (var out = new RandomAccessFile(draft().toFile(), "rw")) {
+      try (var out = new RandomAccessFile(partFile().toFile(), "rw")) {
         out.seek(offset);
-        out.write(piece);
+        out.write(chunk);
         // A single sync of gigabytes at the end would stall the store's log on the same disk.
-        if (offset / SYNC_BYTES != (offset + piece.length) / SYNC_BYTES) {
+        if (offset / SYNC_BYTES != (offset + chunk.length) / SYNC_BYTES) {
           out.getChannel().force(false);
         }
       }
     } catch (IOException failed) {
-      Files.deleteIfExists(draft());
+      Files.deleteIfExists(partFile());
       throw failed;
     }
   }
@@ -57,18 +58,18 @@ public record PartialFile(SharedFile file, Path target) {
   /** Fetches what is missing, verifies the whole, and renames it. */
   public void complete(Source source) throws IOException, InterruptedException {
     for (long offset = received(); offset < file.size(); offset = received()) {
-      write(offset, source.piece(file, offset, false));
+      write(offset, source.readChunk(file, offset, false));
     }
-    if (!file.matches(draft())) {
-      Files.deleteIfExists(draft());
+    if (!file.matches(partFile())) {
+      Files.deleteIfExists(partFile());
       var damaged = new IOException("the file " + file.sha256() + " arrived with the wrong checksum: try again");
       try {
-        var _ = source.piece(file, file.size() - 1, true);
+        var _ = source.readChunk(file, file.size() - 1, true);
       } catch (IOException unavailable) {
         damaged.addSuppressed(unavailable);
       }
       throw damaged;
     }
-    AtomicFile.commit(draft(), target);
+    AtomicFile.commit(partFile(), target);
   }
 }

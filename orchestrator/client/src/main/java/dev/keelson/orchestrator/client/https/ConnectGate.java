@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * each request, so a restarted server would get a TLS handshake from every informer of every node. Thread-safe.
  */
 final class ConnectGate {
-  private final Duration turn;
+  private final Duration turnTimeout;
   private volatile boolean connected;
 
   // Guarded by this.
@@ -26,22 +26,22 @@ final class ConnectGate {
     T run() throws IOException, InterruptedException;
   }
 
-  /** @param turn the time after which another request may go ahead, because the first may be slow */
-  ConnectGate(Duration turn) {
-    this.turn = turn;
+  /** @param turnTimeout the time after which another request may go ahead, because the first may be slow */
+  ConnectGate(Duration turnTimeout) {
+    this.turnTimeout = turnTimeout;
   }
 
   <T> T pass(Exchange<T> exchange) throws IOException, InterruptedException {
-    boolean tries = !connected && awaitTurn();
+    boolean hasTurn = !connected && awaitTurn();
     try {
       T response = exchange.run();
       connected = true;
       return response;
     } catch (IOException broken) {
-      failed(broken);
+      recordFailure(broken);
       throw broken;
     } finally {
-      if (tries) {
+      if (hasTurn) {
         endTurn();
       }
     }
@@ -60,7 +60,7 @@ final class ConnectGate {
         throw failure;
       }
       long now = SystemTime.CLOCK.monotonicNanos();
-      long left = turn.toNanos() - (now - triedNanos);
+      long left = turnTimeout.toNanos() - (now - triedNanos);
       if (!trying || left <= 0) {
         trying = true;
         triedNanos = now;
@@ -71,7 +71,7 @@ final class ConnectGate {
     return false;
   }
 
-  private synchronized void failed(IOException broken) {
+  private synchronized void recordFailure(IOException broken) {
     connected = false;
     if (broken instanceof ConnectException || broken instanceof HttpConnectTimeoutException) {
       failure = broken;

@@ -32,30 +32,30 @@ import java.util.function.Supplier;
  */
 public final class HttpsTransport implements Transport, AutoCloseable {
   /** The timeout for opening a connection, and for testing a silent one. */
-  private static final Duration CONNECT_MAX = Duration.ofSeconds(10);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
   /** The response timeout, longer than the server's own for any request except a watch. */
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(65);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(65);
 
   /** Stays below the server's limit of streams per connection, since watches need streams too. */
   private static final int IN_FLIGHT_MAX = 64;
 
-  /** This plus {@link #CONNECT_MAX} must be shorter than the time for which a node may miss heartbeats. */
-  private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
+  /** This plus {@link #CONNECT_TIMEOUT} must be shorter than the time for which a node may miss heartbeats. */
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(15);
 
   /** Must be much shorter than the 28 s of a fencing lease, whose renewal may wait this long. */
-  private static final Duration FIRST_RESPONSE_MAX = Duration.ofSeconds(3);
+  private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(3);
 
   private final Kubeconfig config;
   private final ServerAddress address;
   private final String program;
-  private final Duration connectMax;
+  private final Duration dialTimeout;
   private final Semaphore inFlight = new Semaphore(IN_FLIGHT_MAX);
 
   /** The number of requests that await a response, plus the responses still being read. */
   private final AtomicInteger pending = new AtomicInteger();
 
-  private final ConnectGate gate = new ConnectGate(FIRST_RESPONSE_MAX);
+  private final ConnectGate gate = new ConnectGate(FIRST_RESPONSE_TIMEOUT);
   private final Worker watchdog;
   private volatile HttpClient client;
   private volatile boolean responded;
@@ -63,25 +63,26 @@ public final class HttpsTransport implements Transport, AutoCloseable {
 
   /** @param program the User-Agent, which also becomes the field manager's name */
   public HttpsTransport(Kubeconfig config, String program) {
-    this(config, program, SILENCE_MAX);
+    this(config, program, IDLE_TIMEOUT);
   }
 
-  HttpsTransport(Kubeconfig config, String program, Duration silenceMax) {
-    this(config, program, silenceMax, CONNECT_MAX, new ServerAddress(config.server()));
+  HttpsTransport(Kubeconfig config, String program, Duration idleTimeout) {
+    this(config, program, idleTimeout, CONNECT_TIMEOUT, new ServerAddress(config.server()));
   }
 
-  HttpsTransport(Kubeconfig config, String program, Duration silenceMax, Duration connectMax, ServerAddress address) {
+  HttpsTransport(Kubeconfig config, String program, Duration idleTimeout, Duration dialTimeout, ServerAddress address) {
     this.address = address;
-    this.connectMax = connectMax;
+    this.dialTimeout = dialTimeout;
     this.config = config;
     this.program = program;
     this.client = client(config);
-    this.watchdog = Workers.SYSTEM.named("https-watchdog").firstAfter(silenceMax).repeat(silenceMax, this::checkAlive);
+    this.watchdog = Workers.SYSTEM.named("https-watchdog").firstAfter(idleTimeout)
+        .repeat(idleTimeout, this::checkAlive);
   }
 
   /** Returns a transport with longer timeouts, for slow machines whose TLS handshakes or uploads need them. */
-  public static HttpsTransport patient(Kubeconfig config, String program, Duration limit) {
-    return new HttpsTransport(config, program, longer(SILENCE_MAX, limit), longer(CONNECT_MAX, limit),
+  public static HttpsTransport withLongTimeouts(Kubeconfig config, String program, Duration limit) {
+    return new HttpsTransport(config, program, longer(IDLE_TIMEOUT, limit), longer(CONNECT_TIMEOUT, limit),
         new ServerAddress(config.server()));
   }
 
@@ -91,7 +92,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
 
   private HttpClient client(Kubeconfig config) {
     return address.client(config.tls()).version(HttpClient.Version.HTTP_2)
-        .connectTimeout(connectMax)
+        .connectTimeout(dialTimeout)
         .executor(Threads.executor("https")).build();
   }
 
@@ -107,7 +108,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
 
   /** Whether the server responds at all, with any status. */
   private boolean isAlive() throws InterruptedException {
-    var trial = HttpRequest.newBuilder(address.uri("/version")).timeout(connectMax).build();
+    var trial = HttpRequest.newBuilder(address.uri("/version")).timeout(dialTimeout).build();
     try {
       return client.send(trial, BodyHandlers.discarding()).statusCode() > 0;
     } catch (IOException silent) {
@@ -142,27 +143,27 @@ public final class HttpsTransport implements Transport, AutoCloseable {
   }
 
   @Override
-  public Answer send(Request request) {
+  public Response send(Request request) {
     try {
       inFlight.acquire();
       try {
-        var response = exchange(() -> request(request).timeout(ANSWER_MAX).build(), BodyHandlers.ofByteArray());
-        return new Answer(response.statusCode(), response.body());
+        var response = exchange(() -> request(request).timeout(RESPONSE_TIMEOUT).build(), BodyHandlers.ofByteArray());
+        return new Response(response.statusCode(), response.body());
       } finally {
         inFlight.release();
       }
-    } catch (InterruptedException ending) {
-      throw interrupted(ending);
+    } catch (InterruptedException e) {
+      throw interrupted(e);
     }
   }
 
   @Override
-  public Flow open(Request request) {
+  public StreamingResponse open(Request request) {
     try {
       var response = exchange(() -> request(request).build(), BodyHandlers.ofInputStream());
-      return new Flow(response.statusCode(), new ObservedStream(response.body()));
-    } catch (InterruptedException ending) {
-      throw interrupted(ending);
+      return new StreamingResponse(response.statusCode(), new ObservedStream(response.body()));
+    } catch (InterruptedException e) {
+      throw interrupted(e);
     }
   }
 
@@ -176,7 +177,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
         var first = used;
         response = gate.pass(() -> first.send(request.get(), handler));
       } catch (IOException failed) {
-        if (closed || !address.recover(failed, CONNECT_MAX)) {
+        if (closed || !address.recover(failed, CONNECT_TIMEOUT)) {
           throw failed;
         }
         used = client; // the watchdog may have replaced it
@@ -194,7 +195,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
   /** After {@link HttpClient#shutdownNow}, the JDK's message depends on which of its threads aborts the request. */
   private String cause(HttpClient used, IOException broken) {
     return closed || !used.equals(client) ? "request cancelled because the client closed the connection"
-        : Causes.ofConnection(broken);
+        : Causes.describeConnectionError(broken);
   }
 
   /** Records that data was received. */
@@ -246,9 +247,9 @@ public final class HttpsTransport implements Transport, AutoCloseable {
         .method(request.method(), BodyPublishers.ofByteArray(request.body()));
   }
 
-  private static Unreachable interrupted(InterruptedException ending) {
+  private static Unreachable interrupted(InterruptedException e) {
     Thread.currentThread().interrupt();
-    return new Unreachable("interrupted", ending);
+    return new Unreachable("interrupted", e);
   }
 
   @Override

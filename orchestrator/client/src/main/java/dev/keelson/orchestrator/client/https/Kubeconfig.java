@@ -190,7 +190,7 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
       }
       try {
         var bytes = Base64.getDecoder().decode(data.replaceAll("\\s", ""));
-        return Optional.of(PemText.decode(source.place(line(key)) + ", " + key, bytes));
+        return Optional.of(PemText.decode(source.location(line(key)) + ", " + key, bytes));
       } catch (IllegalArgumentException _) {
         throw error(key, key + " is not valid base64");
       }

@@ -51,16 +51,16 @@ public final class ServerRing implements Transport, AutoCloseable {
   private static final int QUIET_PERIODS_MAX = 3;
 
   /** The probe timeout when something else suggests that the server or the connection has failed. */
-  private static final Duration SUSPECT_PATIENCE = Duration.ofMillis(200);
+  private static final Duration SUSPECT_TIMEOUT = Duration.ofMillis(200);
 
-  private final List<Kubeconfig> given;
+  private final List<Kubeconfig> configured;
   private final LearnedServers learned;
   private final String program;
   private final Duration period;
   private final Worker monitor;
 
   private final AtomicInteger waiting = new AtomicInteger();
-  private final AtomicBoolean answered = new AtomicBoolean();
+  private final AtomicBoolean responded = new AtomicBoolean();
   private final AtomicBoolean serverError = new AtomicBoolean();
 
   private final ReentrantLock checking = new ReentrantLock();
@@ -71,14 +71,15 @@ public final class ServerRing implements Transport, AutoCloseable {
   private volatile boolean closed;
   private int quietPeriods; // only the worker "server-monitor" uses it
 
-  private ServerRing(List<Kubeconfig> given, LearnedServers learned, String program, Duration period) {
-    this.given = given.stream().map(each -> learned.replacement().map(each::withServer).orElse(each)).toList();
+  private ServerRing(List<Kubeconfig> configured, LearnedServers learned, String program, Duration period) {
+    this.configured = configured.stream().map(each -> learned.replacement().map(each::withServer).orElse(each))
+        .toList();
     this.learned = learned;
     this.program = program;
     this.period = period;
     this.monitor = Workers.SYSTEM.named("server-monitor").firstAfter(period).retryAfter(period).build(this::monitor);
     var preferred = servers().stream().filter(each -> learned.preferred().equals(Optional.of(each.server())));
-    this.current = new HttpsTransport(preferred.findFirst().orElse(this.given.getFirst()), program);
+    this.current = new HttpsTransport(preferred.findFirst().orElse(this.configured.getFirst()), program);
     this.stopListening = learned.onSuspicion(this::suspect);
   }
 
@@ -111,27 +112,27 @@ public final class ServerRing implements Transport, AutoCloseable {
     return start(configs, learned, program, PERIOD);
   }
 
-  static ServerRing start(List<Kubeconfig> given, LearnedServers learned, String program, Duration period) {
-    var ring = new ServerRing(given, learned, program, period);
+  static ServerRing start(List<Kubeconfig> configured, LearnedServers learned, String program, Duration period) {
+    var ring = new ServerRing(configured, learned, program, period);
     ring.monitor.start();
     return ring;
   }
 
   private List<Kubeconfig> servers() {
     var byUrl = new LinkedHashMap<String, Kubeconfig>();
-    given.forEach(config -> byUrl.putIfAbsent(config.server(), config));
-    learned.urls().forEach(url -> byUrl.putIfAbsent(url, given.getFirst().withServer(url)));
+    configured.forEach(config -> byUrl.putIfAbsent(config.server(), config));
+    learned.urls().forEach(url -> byUrl.putIfAbsent(url, configured.getFirst().withServer(url)));
     return List.copyOf(byUrl.values());
   }
 
   @Override
-  public Answer send(Request request) {
-    return withFailover(request, server -> server.send(request), Answer::status);
+  public Response send(Request request) {
+    return withFailover(request, server -> server.send(request), Response::status);
   }
 
   @Override
-  public Flow open(Request request) {
-    return withFailover(request, server -> server.open(request), Flow::status);
+  public StreamingResponse open(Request request) {
+    return withFailover(request, server -> server.open(request), StreamingResponse::status);
   }
 
   private <T> T withFailover(Request request, Function<HttpsTransport, T> exchange, ToIntFunction<T> status) {
@@ -142,13 +143,13 @@ public final class ServerRing implements Transport, AutoCloseable {
       try {
         response = exchange.apply(server);
       } catch (Unreachable failed) {
-        boolean switched = !Thread.currentThread().isInterrupted() && leaveIfDown(server, period);
+        boolean switched = !Thread.currentThread().isInterrupted() && failOverIfDown(server, period);
         if (!switched || !(request.method().equals("GET") || wasNeverSent(failed))) {
           throw failed;
         }
         response = exchange.apply(current);
       }
-      (status.applyAsInt(response) < 500 ? answered : serverError).set(true);
+      (status.applyAsInt(response) < 500 ? responded : serverError).set(true);
       return response;
     } finally {
       waiting.decrementAndGet();
@@ -160,7 +161,7 @@ public final class ServerRing implements Transport, AutoCloseable {
   }
 
   private Next monitor() {
-    quietPeriods = answered.getAndSet(false) || !current.isBusy() ? 0 : quietPeriods + 1;
+    quietPeriods = responded.getAndSet(false) || !current.isBusy() ? 0 : quietPeriods + 1;
     if (serverError.getAndSet(false) || quietPeriods >= (waiting.get() > 0 ? 1 : QUIET_PERIODS_MAX)) {
       checkCurrent();
       quietPeriods = 0;
@@ -174,33 +175,33 @@ public final class ServerRing implements Transport, AutoCloseable {
 
   /** Returns whether the ring has switched. */
   boolean checkCurrent() {
-    return leaveIfDown(current, period);
+    return failOverIfDown(current, period);
   }
 
   private void suspect(Predicate<String> url) {
     if (url.test(current.url()) && !isCheckQueued.getAndSet(true)) {
-      Threads.start("server-check", this::checkAfresh);
+      Threads.start("server-check", this::recheck);
     }
   }
 
   /** Starts a new check, because a running one may have begun before the suspected failure. */
-  private void checkAfresh() {
+  private void recheck() {
     checking.lock();
     try {
       isCheckQueued.set(false);
-      var _ = leaveIfDown(current, SUSPECT_PATIENCE);
+      var _ = failOverIfDown(current, SUSPECT_TIMEOUT);
     } finally {
       checking.unlock();
     }
   }
 
   /** Returns whether another server is the current one now. Threads that fail together share one check. */
-  private boolean leaveIfDown(HttpsTransport server, Duration patience) {
+  private boolean failOverIfDown(HttpsTransport server, Duration timeout) {
     int checksBefore = checks.get();
     checking.lock();
     try {
       if (server.equals(current) && checks.get() == checksBefore && !closed) {
-        replacement(server, patience).ifPresent(this::switchTo);
+        findReplacement(server, timeout).ifPresent(this::switchTo);
         checks.incrementAndGet();
       }
       return !server.equals(current);
@@ -210,13 +211,13 @@ public final class ServerRing implements Transport, AutoCloseable {
   }
 
   /** Returns the first other server that is ready, unless the current one still serves. */
-  private Optional<HttpsTransport> replacement(HttpsTransport server, Duration patience) {
+  private Optional<HttpsTransport> findReplacement(HttpsTransport server, Duration timeout) {
     var configs = servers().stream().filter(config -> !config.server().equals(server.url())).toList();
     if (configs.isEmpty()) {
       return Optional.empty();
     }
     var own = server.isServing(period.multipliedBy(3));
-    if (own.copy().completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS).join()) {
+    if (own.copy().completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS).join()) {
       return Optional.empty();
     }
     var others = configs.stream().map(config -> new HttpsTransport(config, program)).toList();

@@ -25,10 +25,10 @@ import java.util.stream.Stream;
 /** The objects of an informer with their indexes. Thread-safe. */
 final class IndexedObjects implements Indexer {
   private final ReentrantLock lock = new ReentrantLock();
-  private final Map<ObjectKey, Held> byKey = new HashMap<>();
-  private final Map<String, Map<ObjectKey, Held>> byNamespace = new HashMap<>();
-  private final Map<String, Map<ObjectKey, Held>> byOwner = new HashMap<>();
-  private final Map<String, Map<ObjectKey, Held>> byNode = new HashMap<>();
+  private final Map<ObjectKey, CachedObject> byKey = new HashMap<>();
+  private final Map<String, Map<ObjectKey, CachedObject>> byNamespace = new HashMap<>();
+  private final Map<String, Map<ObjectKey, CachedObject>> byOwner = new HashMap<>();
+  private final Map<String, Map<ObjectKey, CachedObject>> byNode = new HashMap<>();
   private final LazyIndex byLabel = new LazyIndex(byKey, Labels::of, ObjectKey::namespace);
   private final LazyIndex bySelector = new LazyIndex(byKey, Labels::selector, ObjectKey::namespace);
   private final LazyIndex byUid = new LazyIndex(byKey, object -> Map.of("", ApiObject.of(object).uid()), _ -> "");
@@ -38,16 +38,16 @@ final class IndexedObjects implements Indexer {
     lock.lock();
     try {
       var key = key(object);
-      var held = Held.of(key, object);
-      var before = Optional.ofNullable(byKey.put(key, held)).map(Held::object);
-      before.filter(old -> !isLinkedAlike(old, object)).ifPresent(old -> unlink(key, old));
-      byNamespace.computeIfAbsent(key.namespace(), _ -> new HashMap<>()).put(key, held);
-      references(object).forEach(owner -> byOwner.computeIfAbsent(owner.uid(), _ -> new HashMap<>()).put(key, held));
+      var cached = CachedObject.of(key, object);
+      var before = Optional.ofNullable(byKey.put(key, cached)).map(CachedObject::object);
+      before.filter(old -> !hasSameOwnersAndNode(old, object)).ifPresent(old -> unlink(key, old));
+      byNamespace.computeIfAbsent(key.namespace(), _ -> new HashMap<>()).put(key, cached);
+      references(object).forEach(owner -> byOwner.computeIfAbsent(owner.uid(), _ -> new HashMap<>()).put(key, cached));
       var node = node(object);
       if (!node.isEmpty()) {
-        byNode.computeIfAbsent(node, _ -> new HashMap<>()).put(key, held);
+        byNode.computeIfAbsent(node, _ -> new HashMap<>()).put(key, cached);
       }
-      changed(key, before, Optional.of(object));
+      updateLazyIndexes(key, before, Optional.of(object));
       return before;
     } finally {
       lock.unlock();
@@ -58,31 +58,31 @@ final class IndexedObjects implements Indexer {
   Optional<ObjectNode> remove(ObjectKey key) {
     lock.lock();
     try {
-      var before = Optional.ofNullable(byKey.remove(key)).map(Held::object);
+      var before = Optional.ofNullable(byKey.remove(key)).map(CachedObject::object);
       before.ifPresent(old -> {
-        take(byNamespace, key.namespace(), key);
+        removeFrom(byNamespace, key.namespace(), key);
         unlink(key, old);
       });
-      changed(key, before, Optional.empty());
+      updateLazyIndexes(key, before, Optional.empty());
       return before;
     } finally {
       lock.unlock();
     }
   }
 
-  private void changed(ObjectKey key, Optional<ObjectNode> before, Optional<ObjectNode> after) {
+  private void updateLazyIndexes(ObjectKey key, Optional<ObjectNode> before, Optional<ObjectNode> after) {
     byLabel.changed(key, before, after);
     bySelector.changed(key, before, after);
     byUid.changed(key, before, after);
   }
 
-  private static boolean isLinkedAlike(ObjectNode one, ObjectNode other) {
+  private static boolean hasSameOwnersAndNode(ObjectNode one, ObjectNode other) {
     return references(one).json().equals(references(other).json()) && node(one).equals(node(other));
   }
 
   private void unlink(ObjectKey key, ObjectNode old) {
-    references(old).forEach(owner -> take(byOwner, owner.uid(), key));
-    take(byNode, node(old), key);
+    references(old).forEach(owner -> removeFrom(byOwner, owner.uid(), key));
+    removeFrom(byNode, node(old), key);
   }
 
   List<ObjectKey> keys() {
@@ -91,7 +91,7 @@ final class IndexedObjects implements Indexer {
 
   @Override
   public Optional<ObjectNode> get(ObjectKey key) {
-    return locked(() -> Optional.ofNullable(byKey.get(key)).map(Held::object));
+    return locked(() -> Optional.ofNullable(byKey.get(key)).map(CachedObject::object));
   }
 
   @Override
@@ -163,7 +163,7 @@ final class IndexedObjects implements Indexer {
     return of(byNode, node);
   }
 
-  private List<ObjectNode> of(Map<String, Map<ObjectKey, Held>> index, String value) {
+  private List<ObjectNode> of(Map<String, Map<ObjectKey, CachedObject>> index, String value) {
     return locked(() -> objects(index.getOrDefault(value, Map.of())));
   }
 
@@ -180,9 +180,9 @@ final class IndexedObjects implements Indexer {
     return keys.map(key -> requireNonNull(byKey.get(key)).object()).toList();
   }
 
-  private static List<ObjectNode> objects(Map<ObjectKey, Held> objects) {
+  private static List<ObjectNode> objects(Map<ObjectKey, CachedObject> objects) {
     var all = new ArrayList<ObjectNode>(objects.size());
-    objects.values().forEach(held -> all.add(held.object()));
+    objects.values().forEach(cached -> all.add(cached.object()));
     return all;
   }
 
@@ -192,7 +192,7 @@ final class IndexedObjects implements Indexer {
     return new ObjectKey(metadata.namespace().intern(), metadata.name());
   }
 
-  private static void take(Map<String, Map<ObjectKey, Held>> index, String value, ObjectKey key) {
+  private static void removeFrom(Map<String, Map<ObjectKey, CachedObject>> index, String value, ObjectKey key) {
     index.computeIfPresent(value, (_, objects) -> {
       objects.remove(key);
       return objects.isEmpty() ? null : objects;

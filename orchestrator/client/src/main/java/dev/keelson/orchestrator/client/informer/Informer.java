@@ -62,7 +62,7 @@ public final class Informer implements AutoCloseable {
   private final Predicate<ObjectNode> keptWhole;
   private final IndexedObjects objects = new IndexedObjects();
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
-  private final ReentrantLock notifying = new ReentrantLock();
+  private final ReentrantLock notifyLock = new ReentrantLock();
   private final CompletableFuture<Void> synced = new CompletableFuture<>();
   private final AtomicReference<Optional<ChangeStream>> stream = new AtomicReference<>(Optional.empty());
   private final Worker worker;
@@ -117,12 +117,12 @@ public final class Informer implements AutoCloseable {
 
   /** Calls the listener for all existing objects, and then for every change, until the returned task is run. */
   public Runnable listen(Listener listener) {
-    notifying.lock();
+    notifyLock.lock();
     try {
       objects.all().forEach(object -> listener.changed(Optional.empty(), Optional.of(object)));
       listeners.add(listener);
     } finally {
-      notifying.unlock();
+      notifyLock.unlock();
     }
     return () -> listeners.remove(listener);
   }
@@ -144,10 +144,10 @@ public final class Informer implements AutoCloseable {
       return relist(refused);
     } catch (Unreachable broken) {
       LOG.debug("{}: {}", type, broken.getMessage());
-      boolean soon = !version.isEmpty() && objects.size() <= RECONNECT_OBJECTS_MAX;
+      boolean reconnectFast = !version.isEmpty() && objects.size() <= RECONNECT_OBJECTS_MAX;
       // Lists again: a restored store may reach this version with other content, which no server could detect.
       version = "";
-      return backOff(soon ? RECONNECT_PAUSE : OUTAGE_PAUSE_MAX);
+      return backOff(reconnectFast ? RECONNECT_PAUSE : OUTAGE_PAUSE_MAX);
     } catch (RuntimeException broken) {
       if (!closed) {
         LOG.error("Failed to watch {}; will list it again", type, broken);
@@ -161,8 +161,8 @@ public final class Informer implements AutoCloseable {
     version = "";
     // Only custom resources disappear, with their CRD. The objects of a built-in resource still exist when an older
     // server or a proxy does not find it; a node would otherwise stop its pods or drop its network policies.
-    boolean staysKnown = type.group().isEmpty() || (ResourceTypes.ALL.contains(type) && !objects.keys().isEmpty());
-    if (refused.reason() == Reason.NOT_FOUND && !staysKnown) {
+    boolean keepsCache = type.group().isEmpty() || (ResourceTypes.ALL.contains(type) && !objects.keys().isEmpty());
+    if (refused.reason() == Reason.NOT_FOUND && !keepsCache) {
       LOG.debug("{} is not served", type);
       objects.keys().forEach(this::remove);
       if (ResourceTypes.isNewer(type)) {
@@ -182,16 +182,16 @@ public final class Informer implements AutoCloseable {
 
   private void list() {
     var page = client.listForCache(type, selection, this::compact);
-    var gone = new HashSet<>(objects.keys());
+    var deleted = new HashSet<>(objects.keys());
     for (var object : page.items()) {
-      gone.remove(ObjectKey.of(object));
+      deleted.remove(ObjectKey.of(object));
       var known = objects.get(ObjectKey.of(object));
       // Compares content: after a restore of the store, the same version may stand for different content.
       if (known.isEmpty() || !Trees.same(known.get(), object)) {
         put(FrozenTrees.freeze(object));
       }
     }
-    gone.forEach(this::remove);
+    deleted.forEach(this::remove);
     version = page.resourceVersion();
     lastRefusal = "";
     pause = PAUSE_MIN;
@@ -255,20 +255,20 @@ public final class Informer implements AutoCloseable {
     var key = ObjectKey.of(object);
     var uid = ApiObject.of(object).uid();
     objects.get(key).filter(old -> !ApiObject.of(old).uid().equals(uid)).ifPresent(_ -> remove(key));
-    notifying.lock();
+    notifyLock.lock();
     try {
       publish(objects.put(object), Optional.of(object));
     } finally {
-      notifying.unlock();
+      notifyLock.unlock();
     }
   }
 
   private void remove(ObjectKey key) {
-    notifying.lock();
+    notifyLock.lock();
     try {
       objects.remove(key).ifPresent(before -> publish(Optional.of(before), Optional.empty()));
     } finally {
-      notifying.unlock();
+      notifyLock.unlock();
     }
   }
 
@@ -284,8 +284,8 @@ public final class Informer implements AutoCloseable {
   }
 
   private Next backOff(Duration max) {
-    var now = pause.compareTo(max) < 0 ? pause : max;
-    pause = now.multipliedBy(2);
-    return Next.after(now.plusMillis(random.nextLong(now.toMillis())));
+    var delay = pause.compareTo(max) < 0 ? pause : max;
+    pause = delay.multipliedBy(2);
+    return Next.after(delay.plusMillis(random.nextLong(delay.toMillis())));
   }
 }

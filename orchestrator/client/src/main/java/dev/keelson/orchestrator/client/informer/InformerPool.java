@@ -51,7 +51,7 @@ public final class InformerPool {
   }
 
   /** Releases one informer, and stops it if it has no other user. */
-  void leave(PooledInformers user, ResourceType type) {
+  void release(PooledInformers user, ResourceType type) {
     lock.lock();
     try {
       var informer = byType.get(type);
@@ -68,7 +68,7 @@ public final class InformerPool {
   }
 
   /** Removes a user, and stops all informers if it was the last. */
-  void leave(PooledInformers user) {
+  void release(PooledInformers user) {
     lock.lock();
     try {
       users.remove(user);

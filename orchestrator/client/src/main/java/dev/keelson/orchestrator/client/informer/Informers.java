@@ -22,7 +22,7 @@ public interface Informers extends AutoCloseable {
   }
 
   /** Releases the cache of a resource, and removes this component's listeners from it. */
-  void leave(ResourceType type);
+  void release(ResourceType type);
 
   /** Completes when all caches requested so far have synced. */
   CompletableFuture<Void> synced();

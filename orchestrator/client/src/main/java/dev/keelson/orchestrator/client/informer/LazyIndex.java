@@ -14,7 +14,7 @@ import java.util.function.Function;
  * informers get none. Guarded by its owner's lock.
  */
 final class LazyIndex {
-  private final Map<ObjectKey, Held> objects;
+  private final Map<ObjectKey, CachedObject> objects;
   private final Function<ObjectNode, Map<String, String>> pairs;
   private final Function<ObjectKey, String> scope;
   private final Map<Term, Set<ObjectKey>> keys = new HashMap<>();
@@ -23,7 +23,7 @@ final class LazyIndex {
   private record Term(String scope, String name, String value) {}
 
   /** @param scope what a query is limited to, such as the namespace */
-  LazyIndex(Map<ObjectKey, Held> objects, Function<ObjectNode, Map<String, String>> pairs,
+  LazyIndex(Map<ObjectKey, CachedObject> objects, Function<ObjectNode, Map<String, String>> pairs,
       Function<ObjectKey, String> scope) {
     this.objects = objects;
     this.pairs = pairs;
@@ -36,15 +36,15 @@ final class LazyIndex {
       return;
     }
     var old = before.map(pairs).orElse(Map.of());
-    var now = after.map(pairs).orElse(Map.of());
-    if (old.equals(now)) {
+    var current = after.map(pairs).orElse(Map.of());
+    if (old.equals(current)) {
       return;
     }
-    old.forEach((name, value) -> keys.computeIfPresent(new Term(scope.apply(key), name, value), (_, some) -> {
-      some.remove(key);
-      return some.isEmpty() ? null : some;
+    old.forEach((name, value) -> keys.computeIfPresent(new Term(scope.apply(key), name, value), (_, matching) -> {
+      matching.remove(key);
+      return matching.isEmpty() ? null : matching;
     }));
-    now.forEach((name, value) ->
+    current.forEach((name, value) ->
         keys.computeIfAbsent(new Term(scope.apply(key), name, value), _ -> HashSet.newHashSet(1)).add(key));
   }
 

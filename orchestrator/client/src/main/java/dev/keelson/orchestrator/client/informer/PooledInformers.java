@@ -27,13 +27,13 @@ final class PooledInformers implements Informers {
   @Override
   public void listen(ResourceType type, Listener listener) {
     var informer = pool.of(this, type);
-    var silencer = informer.listen(listener);
-    used.computeIfAbsent(informer, _ -> new CopyOnWriteArrayList<>()).add(silencer);
+    var remover = informer.listen(listener);
+    used.computeIfAbsent(informer, _ -> new CopyOnWriteArrayList<>()).add(remover);
   }
 
   @Override
-  public void leave(ResourceType type) {
-    pool.leave(this, type);
+  public void release(ResourceType type) {
+    pool.release(this, type);
   }
 
   @Override
@@ -51,12 +51,12 @@ final class PooledInformers implements Informers {
   }
 
   void drop(Informer informer) {
-    Optional.ofNullable(used.remove(informer)).ifPresent(silencers -> silencers.forEach(Runnable::run));
+    Optional.ofNullable(used.remove(informer)).ifPresent(removers -> removers.forEach(Runnable::run));
   }
 
   @Override
   public void close() {
     used.keySet().forEach(this::drop);
-    pool.leave(this);
+    pool.release(this);
   }
 }

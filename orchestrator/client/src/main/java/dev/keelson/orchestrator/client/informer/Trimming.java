@@ -19,10 +19,10 @@ import java.util.function.Consumer;
  * references. Code that needs more fields must be added here.
  */
 final class Trimming implements Consumer<ObjectNode> {
-  private static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
+  private static final String CRDS = "customresourcedefinitions.apiextensions.k8s.io";
 
   /** The ConfigMaps that controllers write. */
-  private static final Set<String> MAPS = Set.of(RootCertificates.NAME, "cluster-info");
+  private static final Set<String> FULL_CONFIG_MAPS = Set.of(RootCertificates.NAME, "cluster-info");
 
   /** The Secrets that controllers write, or read tokens from. */
   private static final Set<String> SECRETS =
@@ -33,20 +33,20 @@ final class Trimming implements Consumer<ObjectNode> {
       "finalizers", "deletionTimestamp", "deletionGracePeriodSeconds");
 
   private final ResourceType type;
-  private final boolean isDefinition;
+  private final boolean isCrd;
   private final TextNode apiVersion;
   private final TextNode kind;
 
   Trimming(ResourceType type) {
     this.type = type;
-    this.isDefinition = type.toString().equals(DEFINITIONS);
+    this.isCrd = type.toString().equals(CRDS);
     this.apiVersion = TextNode.valueOf(type.apiVersion());
     this.kind = TextNode.valueOf(type.kind());
   }
 
   @Override
   public void accept(ObjectNode object) {
-    if (isDefinition) {
+    if (isCrd) {
       CustomResourceDefinition.of(object).spec().versions().forEach(CustomResourceDefinitionVersion::removeSchema);
     } else if (!isReadInFull(object)) {
       retainIdentity(object);
@@ -55,12 +55,12 @@ final class Trimming implements Consumer<ObjectNode> {
 
   /** Whether {@link #accept} would leave the object as it is. */
   boolean keepsWhole(ObjectNode object) {
-    return !isDefinition && isReadInFull(object);
+    return !isCrd && isReadInFull(object);
   }
 
   private boolean isReadInFull(ObjectNode object) {
     if (type.equals(ResourceTypes.CONFIG_MAPS)) {
-      return MAPS.contains(ConfigMap.of(object).name());
+      return FULL_CONFIG_MAPS.contains(ConfigMap.of(object).name());
     }
     return type.equals(ResourceTypes.SECRETS)
         ? SECRETS.contains(Secret.of(object).type())

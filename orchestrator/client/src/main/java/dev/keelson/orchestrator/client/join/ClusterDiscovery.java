@@ -11,7 +11,7 @@ import dev.keelson.orchestrator.types.clientcmd.v1.Cluster;
 import dev.keelson.orchestrator.types.clientcmd.v1.Config;
 import dev.keelson.orchestrator.types.core.v1.ConfigMap;
 import dev.keelson.orchestrator.value.HumanDuration;
-import dev.keelson.serving.http.tls.AnyCertificate;
+import dev.keelson.serving.http.tls.TrustAllCertificates;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -44,22 +44,22 @@ import javax.net.ssl.SSLException;
  */
 public final class ClusterDiscovery {
   private static final String PATH = "/api/v1/namespaces/kube-public/configmaps/cluster-info";
-  private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
   /** The first TLS handshake of a process takes many seconds on a slow machine. */
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(60);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
 
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   /** A ConfigMap has at most 1 MiB. */
-  private static final int ANSWER_BYTES_MAX = 2 << 20;
+  private static final int RESPONSE_BYTES_MAX = 2 << 20;
 
   /** Certificates are valid from five minutes before they are issued, so a larger difference breaks TLS. */
   private static final Duration CLOCK_DIFFERENCE_MAX = Duration.ofMinutes(5);
 
   private final JoinTicket ticket;
   private final InstantSource clock;
-  private final Duration patience;
+  private final Duration retryTimeout;
   private Instant deadline;
   private boolean isExtended;
 
@@ -86,24 +86,24 @@ public final class ClusterDiscovery {
     PERMANENT
   }
 
-  private ClusterDiscovery(JoinTicket ticket, InstantSource clock, Duration patience) {
+  private ClusterDiscovery(JoinTicket ticket, InstantSource clock, Duration retryTimeout) {
     this.ticket = ticket;
     this.clock = clock;
-    this.patience = patience;
-    this.deadline = clock.instant().plus(patience);
+    this.retryTimeout = retryTimeout;
+    this.deadline = clock.instant().plus(retryTimeout);
   }
 
   /**
    * Returns the cluster as the first server that accepts the ticket describes it.
    *
-   * @param patience how long to keep trying while no server answers or the token is not known yet; with zero, each
+   * @param retryTimeout how long to keep trying while no server answers or the token is not known yet; with zero, each
    *     server is tried once
    * @throws UserError if the secret is wrong, the token is unknown or has expired, no server answers, a server's
    *     certificate is not for its URL, or this machine's clock is far from the server's
    */
-  public static DiscoveredCluster verify(JoinTicket ticket, InstantSource clock, Duration patience)
+  public static DiscoveredCluster verify(JoinTicket ticket, InstantSource clock, Duration retryTimeout)
       throws InterruptedException {
-    var discovery = new ClusterDiscovery(ticket, clock, patience);
+    var discovery = new ClusterDiscovery(ticket, clock, retryTimeout);
     return Wait.forever().every(PAUSE).<DiscoveredCluster, RuntimeException>untilPresent(discovery::tryEachServer)
         .orElseThrow();
   }
@@ -120,7 +120,7 @@ public final class ClusterDiscovery {
     }
     if (!isExtended && failures.stream().anyMatch(failure -> failure.kind == Kind.TEMPORARY)) {
       isExtended = true;
-      deadline = clock.instant().plus(patience); // a slow start must not use up the time for registering the token
+      deadline = clock.instant().plus(retryTimeout); // a slow start must not use up the time for registering the token
     }
     if (failures.stream().anyMatch(failure -> failure.kind == Kind.PERMANENT) || !clock.instant().isBefore(deadline)) {
       throw error(failures);
@@ -130,16 +130,16 @@ public final class ClusterDiscovery {
 
   private DiscoveredCluster verify(String server) throws Failure, InterruptedException {
     var address = new ServerAddress(server);
-    HttpResponse<String> answer;
+    HttpResponse<String> response;
     try {
       // Fails soon for a dead machine. The HTTP client's limit for connecting would include the TLS handshake.
-      address.choose(CONNECT_MAX);
-      answer = send(address.client(AnyCertificate.context()), HttpRequest.newBuilder(address.uri(PATH)));
+      address.choose(CONNECT_TIMEOUT);
+      response = send(address.client(TrustAllCertificates.context()), HttpRequest.newBuilder(address.uri(PATH)));
     } catch (IOException failed) {
-      throw silent(server, failed);
+      throw noResponse(server, failed);
     }
-    checkClock(server, answer);
-    var cluster = new DiscoveredCluster(ticket.token(), server, authorities(server, answer));
+    checkClock(server, response);
+    var cluster = new DiscoveredCluster(ticket.token(), server, authorities(server, response));
     checkToken(cluster, address);
     return cluster;
   }
@@ -170,30 +170,31 @@ public final class ClusterDiscovery {
   public static Optional<Duration> clockAhead(String server, InstantSource clock) throws InterruptedException {
     var address = new ServerAddress(server);
     try {
-      address.choose(CONNECT_MAX);
+      address.choose(CONNECT_TIMEOUT);
       var sent = clock.instant();
-      var date = date(send(address.client(AnyCertificate.context()), HttpRequest.newBuilder(address.uri("/version"))));
+      var date =
+          date(send(address.client(TrustAllCertificates.context()), HttpRequest.newBuilder(address.uri("/version"))));
       var received = clock.instant();
       // The server has read its clock at some time between the two.
-      return date.map(theirs -> theirs.isBefore(sent) ? Duration.between(theirs, sent)
-          : theirs.isAfter(received) ? Duration.between(theirs, received) : Duration.ZERO);
+      return date.map(serverTime -> serverTime.isBefore(sent) ? Duration.between(serverTime, sent)
+          : serverTime.isAfter(received) ? Duration.between(serverTime, received) : Duration.ZERO);
     } catch (IOException _) {
       return Optional.empty();
     }
   }
 
-  private static Optional<Instant> date(HttpResponse<String> answer) {
+  private static Optional<Instant> date(HttpResponse<String> response) {
     try {
-      return answer.headers().firstValue("date")
+      return response.headers().firstValue("date")
           .map(text -> ZonedDateTime.parse(text, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant());
     } catch (DateTimeParseException _) {
       return Optional.empty();
     }
   }
 
-  private void checkClock(String server, HttpResponse<String> answer) throws Failure {
+  private void checkClock(String server, HttpResponse<String> response) throws Failure {
     // A proxy may remove the header; TLS then checks the certificate's validity.
-    var ahead = date(answer).map(theirs -> Duration.between(theirs, clock.instant())).orElse(Duration.ZERO);
+    var ahead = date(response).map(serverTime -> Duration.between(serverTime, clock.instant())).orElse(Duration.ZERO);
     if (ahead.abs().compareTo(CLOCK_DIFFERENCE_MAX) > 0) {
       throw new Failure(Kind.PERMANENT, "this machine's clock is " + HumanDuration.of(ahead.abs())
           + (ahead.isNegative() ? " behind" : " ahead of") + " the clock of " + server
@@ -201,8 +202,8 @@ public final class ClusterDiscovery {
     }
   }
 
-  private List<X509Certificate> authorities(String server, HttpResponse<String> answer) throws Failure {
-    int status = answer.statusCode();
+  private List<X509Certificate> authorities(String server, HttpResponse<String> response) throws Failure {
+    int status = response.statusCode();
     if (status == 401) {
       throw new Failure(Kind.PERMANENT, server + " refuses anonymous requests, which joining needs to verify the"
           + " cluster: start that server without --anonymous-auth=false");
@@ -216,13 +217,13 @@ public final class ClusterDiscovery {
           + ": check that it is the API server's URL, and that \"keelson status\" there reports a healthy cluster");
     }
     try {
-      var data = ConfigMap.of(new ObjectMapper().readTree(answer.body())).data();
+      var data = ConfigMap.of(new ObjectMapper().readTree(response.body())).data();
       var kubeconfig = data.getOrZero("kubeconfig");
       var signature = data.getOrZero(JoinTokens.signatureField(ticket.token().id()));
       if (signature.isEmpty()) {
         throw unknownToken(server);
       }
-      if (!DetachedSignature.holds(signature, kubeconfig, ticket.token().secret())) {
+      if (!DetachedSignature.isValid(signature, kubeconfig, ticket.token().secret())) {
         throw new Failure(Kind.PERMANENT, "the secret of the token " + ticket.token().id() + " is wrong, or " + server
             + " is not the cluster that issued it: copy the whole token again, or run \"" + command()
             + "\" on a server");
@@ -247,13 +248,13 @@ public final class ClusterDiscovery {
       }
     } catch (SSLException untrusted) {
       if (!isAboutCertificate(untrusted)) { // a busy server may close the connection during the handshake
-        throw silent(server, untrusted);
+        throw noResponse(server, untrusted);
       }
       throw new Failure(Kind.PERMANENT, "the certificate of " + server + " is not valid for that URL ("
           + rootCause(untrusted).getMessage() + "): use the address that \"" + command()
           + "\" prints, or start the server with --tls-san=" + URI.create(server).getHost());
     } catch (IOException failed) {
-      throw silent(server, failed);
+      throw noResponse(server, failed);
     }
   }
 
@@ -271,7 +272,7 @@ public final class ClusterDiscovery {
     return ticket.token().isForServers() ? "keelson token --as=server" : "keelson token";
   }
 
-  private static Failure silent(String server, IOException failure) {
+  private static Failure noResponse(String server, IOException failure) {
     var root = rootCause(failure);
     String cause;
     if (root instanceof UnresolvedAddressException || root instanceof UnknownHostException) {
@@ -296,12 +297,12 @@ public final class ClusterDiscovery {
       throws IOException, InterruptedException {
     var client = builder.version(HttpClient.Version.HTTP_1_1).build();
     try {
-      return client.sendAsync(request.build(), BodyHandlers.limiting(BodyHandlers.ofString(), ANSWER_BYTES_MAX))
-          .get(ANSWER_MAX.toSeconds(), TimeUnit.SECONDS);
+      return client.sendAsync(request.build(), BodyHandlers.limiting(BodyHandlers.ofString(), RESPONSE_BYTES_MAX))
+          .get(RESPONSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException failed) {
       throw failed.getCause() instanceof IOException cause ? cause : new IOException(failed.getMessage(), failed);
     } catch (TimeoutException slow) {
-      throw new IOException("no response within " + ANSWER_MAX.toSeconds() + " s", slow);
+      throw new IOException("no response within " + RESPONSE_TIMEOUT.toSeconds() + " s", slow);
     } finally {
       client.shutdownNow();
     }

@@ -63,13 +63,13 @@ public record DiscoveredCluster(JoinToken token, String server, List<X509Certifi
       if (refused.reason() == Reason.NOT_FOUND || refused.reason() == Reason.FORBIDDEN) {
         return Map.of();
       }
-      throw unread(refused.text(), refused);
-    } catch (Unreachable silent) {
-      throw unread(Causes.of(silent), silent);
+      throw settingsError(refused.text(), refused);
+    } catch (Unreachable unreachable) {
+      throw settingsError(Causes.of(unreachable), unreachable);
     }
   }
 
-  private UserError unread(String cause, RuntimeException failure) {
+  private UserError settingsError(String cause, RuntimeException failure) {
     return new UserError("failed to read the cluster's settings from " + server + " (" + cause
         + "): check that server with \"keelson status\", and try again", failure);
   }

@@ -26,7 +26,7 @@ public record JoinSession(JoinToken token, String challenge, String nonce) {
   private static final int RANDOM_BYTES = 16;
 
   /** Generates a challenge or a nonce; {@code random} must be cryptographically secure. */
-  public static String fresh(RandomGenerator random) {
+  public static String randomHex(RandomGenerator random) {
     var bytes = new byte[RANDOM_BYTES];
     random.nextBytes(bytes);
     return HexFormat.of().formatHex(bytes);

@@ -24,14 +24,14 @@ public record JoinToken(String id, String secret, Optional<String> key) {
   /** A file in the same directory with a node token, which the server registers at start and then deletes. */
   public static final String INITIAL_NODE_FILE = "initial-node-token";
 
-  private static final Pattern FORM = Pattern.compile("([a-z0-9]{6})\\.([a-z0-9]{16})(?:\\.([a-z0-9]{32}))?");
-  private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
+  private static final Pattern FORMAT = Pattern.compile("([a-z0-9]{6})\\.([a-z0-9]{16})(?:\\.([a-z0-9]{32}))?");
+  private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz0123456789";
   private static final int ID_LENGTH = 6;
   private static final int SECRET_LENGTH = 16;
   private static final int KEY_LENGTH = 32;
 
   public static Optional<JoinToken> parse(String text) {
-    var parts = FORM.matcher(Typography.strip(text));
+    var parts = FORMAT.matcher(Typography.strip(text));
     return parts.matches()
         ? Optional.of(new JoinToken(parts.group(1), parts.group(2), Optional.ofNullable(parts.group(3))))
         : Optional.empty();
@@ -39,18 +39,19 @@ public record JoinToken(String id, String secret, Optional<String> key) {
 
   /** Generates a node token; {@code random} must be cryptographically secure. */
   public static JoinToken forNodes(RandomGenerator random) {
-    return new JoinToken(letters(random, ID_LENGTH), letters(random, SECRET_LENGTH), Optional.empty());
+    return new JoinToken(randomString(random, ID_LENGTH), randomString(random, SECRET_LENGTH), Optional.empty());
   }
 
   /** Generates a server token; {@code random} must be cryptographically secure. */
   public static JoinToken forServers(RandomGenerator random) {
     return new JoinToken(
-        letters(random, ID_LENGTH), letters(random, SECRET_LENGTH), Optional.of(letters(random, KEY_LENGTH)));
+        randomString(random, ID_LENGTH), randomString(random, SECRET_LENGTH),
+        Optional.of(randomString(random, KEY_LENGTH)));
   }
 
-  private static String letters(RandomGenerator random, int length) {
+  private static String randomString(RandomGenerator random, int length) {
     var text = new StringBuilder();
-    random.ints(length, 0, LETTERS.length()).forEach(i -> text.append(LETTERS.charAt(i)));
+    random.ints(length, 0, ALPHABET.length()).forEach(i -> text.append(ALPHABET.charAt(i)));
     return text.toString();
   }
 

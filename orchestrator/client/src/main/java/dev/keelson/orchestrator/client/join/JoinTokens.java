@@ -77,14 +77,14 @@ public final class JoinTokens {
   }
 
   public void revoke(String id) {
-    client.deleteIfThere(Secret.TYPE, new ObjectKey("kube-system", secretName(id)), Deletion.usual());
+    client.deleteIfExists(Secret.TYPE, new ObjectKey("kube-system", secretName(id)), Deletion.defaults());
   }
 
   /** Publishes the present CAs in {@code cluster-info}, if that exists, after the former ones were replaced. */
   public void replaceAuthorities() throws IOException {
     var kubeconfig = kubeconfig();
     var info = client.find(ConfigMap.TYPE, INFO)
-        .filter(there -> !there.data().getOrZero("kubeconfig").equals(kubeconfig));
+        .filter(existing -> !existing.data().getOrZero("kubeconfig").equals(kubeconfig));
     if (info.isEmpty()) {
       return;
     }

@@ -47,9 +47,9 @@ public final class ServerJoinClient {
       var _ = exchange(new RestClient(transport), JoinSession.CHECK_PATH, new byte[0]);
     } catch (Refusal refused) {
       throw new UserError(refused.text(), refused);
-    } catch (Unreachable silent) {
+    } catch (Unreachable unreachable) {
       throw new UserError("the connection to " + cluster.server() + " failed: check that server, and try again",
-          silent);
+          unreachable);
     }
   }
 
@@ -60,7 +60,7 @@ public final class ServerJoinClient {
    * @throws UserError if the server cannot add servers, or does not know the key
    */
   public byte[] exchange(RestClient client, String path, byte[] request) {
-    var session = new JoinSession(cluster.token(), challenge(client), JoinSession.fresh(random));
+    var session = new JoinSession(cluster.token(), challenge(client), JoinSession.randomHex(random));
     var body = JsonNodeFactory.instance.objectNode().put("challenge", session.challenge())
         .put("nonce", session.nonce()).put("sealed", session.request().seal(request, random));
     return session.response().open(client.post(path, body).path("sealed").asText("")).orElseThrow(

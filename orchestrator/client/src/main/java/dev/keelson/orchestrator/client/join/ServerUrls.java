@@ -33,7 +33,7 @@ public final class ServerUrls {
         .orElse(EndpointSubset.ABSENT);
     int port = subset.ports().isEmpty() ? 0 : subset.ports().getFirst().port();
     subset.addresses().forEach(each -> urls.add(url(each.ip(), port)));
-    if (urls.isEmpty() || !(urls.contains(config.server()) || anyAnswers(urls, config))) {
+    if (urls.isEmpty() || !(urls.contains(config.server()) || anyResponds(urls, config))) {
       return List.of(config.server());
     }
     virtualAddress(client).ifPresent(address -> urls.addFirst(url(address, port)));
@@ -54,7 +54,7 @@ public final class ServerUrls {
     }
   }
 
-  private static boolean anyAnswers(List<String> urls, Kubeconfig config) throws InterruptedException {
+  private static boolean anyResponds(List<String> urls, Kubeconfig config) throws InterruptedException {
     try (var threads = Threads.executor("server probe")) {
       return threads.invokeAny(urls.stream().<Callable<Boolean>>map(url -> () -> {
         try (var transport = new HttpsTransport(new Kubeconfig(url, config.tls(), config.token()), "keelson")) {

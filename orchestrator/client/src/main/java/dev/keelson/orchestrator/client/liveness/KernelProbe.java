@@ -21,7 +21,7 @@ import jdk.net.ExtendedSocketOptions;
  */
 public record KernelProbe(int closedPort, Sockets sockets) {
   /** A probe whose closed port is that of the discard service. */
-  public static final KernelProbe USUAL = new KernelProbe(9);
+  public static final KernelProbe DEFAULT = new KernelProbe(9);
 
   /** Opens a socket that is not connected yet. */
   public interface Sockets {
@@ -37,10 +37,10 @@ public record KernelProbe(int closedPort, Sockets sockets) {
     return new KernelProbe(closedPort, others);
   }
 
-  /** Probes an address, blocking for at most about {@code limit}. */
-  public Reachability probe(InetSocketAddress address, Duration limit) {
+  /** Probes an address, blocking for at most about {@code timeout}. */
+  public Reachability probe(InetSocketAddress address, Duration timeout) {
     try (var channel = sockets.open()) {
-      return connect(channel, address, limit);
+      return connect(channel, address, timeout);
     } catch (IOException _) {
       return Reachability.UNKNOWN;
     }
@@ -50,9 +50,9 @@ public record KernelProbe(int closedPort, Sockets sockets) {
    * Reports the result of a probe. If the connection was accepted, this returns only when it breaks: within two seconds
    * of the machine's last response. The kernels exchange the keepalives, so neither process wakes up for them.
    */
-  public void watch(InetSocketAddress address, Duration limit, Consumer<Reachability> result) {
+  public void watch(InetSocketAddress address, Duration timeout, Consumer<Reachability> result) {
     try (var channel = sockets.open()) {
-      result.accept(connect(channel, address, limit));
+      result.accept(connect(channel, address, timeout));
       if (channel.isConnected()) {
         awaitBreak(channel);
       }
@@ -72,13 +72,13 @@ public record KernelProbe(int closedPort, Sockets sockets) {
     }
   }
 
-  private Reachability connect(SocketChannel channel, InetSocketAddress address, Duration limit) throws IOException {
-    long firstMillis = Math.max(1, limit.toMillis() / 4);
-    try (var selector = Selector.open(); var spare = sockets.open()) {
+  private Reachability connect(SocketChannel channel, InetSocketAddress address, Duration timeout) throws IOException {
+    long firstMillis = Math.max(1, timeout.toMillis() / 4);
+    try (var selector = Selector.open(); var fallback = sockets.open()) {
       begin(channel, address, selector);
       if (!isAccepted(selector, firstMillis, List.of(channel))) {
-        begin(spare, new InetSocketAddress(address.getAddress(), closedPort), selector);
-        if (!isAccepted(selector, 3 * firstMillis, List.of(channel, spare))) {
+        begin(fallback, new InetSocketAddress(address.getAddress(), closedPort), selector);
+        if (!isAccepted(selector, 3 * firstMillis, List.of(channel, fallback))) {
           return Thread.currentThread().isInterrupted() ? Reachability.UNKNOWN : Reachability.SILENT;
         }
       }

@@ -24,7 +24,7 @@ public final class Machines {
   public static final String ANNOTATION = "keelson.dev/failover-agent";
 
   /** {@code GET /reachability/NODE} makes an agent probe that node. */
-  public static final String PAGE = "reachability";
+  public static final String REACHABILITY_PATH = "reachability";
 
   /** The default user of the servers' client certificate for agents. */
   public static final String SERVER_USER = "kube-apiserver-kubelet-client";
@@ -39,7 +39,7 @@ public final class Machines {
   }
 
   /** Whether the URL's host is the name or an address of the node. */
-  public static boolean hosts(Node node, String url) {
+  public static boolean isHostOf(Node node, String url) {
     var host = Optional.ofNullable(URI.create(url).getHost()).orElse("").replace("[", "").replace("]", "");
     return host.equals(node.name())
         || IpSyntax.parse(host).filter(NodeIps.internal(node)::contains).isPresent();
@@ -57,7 +57,7 @@ public final class Machines {
   }
 
   /** What hangs or fails on a node that is still Ready; empty if nothing does. */
-  public static Optional<String> stall(Node node) {
+  public static Optional<String> selfTestFailure(Node node) {
     return node.status().condition(SELF_TEST_FAILED).filter(failed -> failed.isTrue() && node.status().isTrue("Ready"))
         .map(NodeCondition::message);
   }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** What agents report, in the annotations of their nodes, about the pod network between them. */
 public final class PeerReports {
   /**
-   * An agent that accepts probes sets it to its node's {@link #mark}. So it is invalid after an older agent or a
+   * An agent that accepts probes sets it to its node's {@link #bootMarker}. So it is invalid after an older agent or a
    * kubelet takes over, and while a machine that has booted still sets up its network.
    */
   public static final String LISTENING = "keelson.dev/pod-network-probe";
@@ -34,7 +34,7 @@ public final class PeerReports {
 
   private PeerReports() {}
 
-  public static String mark(Node node) {
+  public static String bootMarker(Node node) {
     var info = node.status().nodeInfo();
     return info.kubeletVersion() + "/" + info.bootID();
   }
@@ -44,13 +44,13 @@ public final class PeerReports {
    * and their uplinks fail too often.
    */
   public static boolean takesPart(Node node) {
-    return node.annotation(LISTENING).equals(mark(node)) && !NodeIps.isBehindNat(node);
+    return node.annotation(LISTENING).equals(bootMarker(node)) && !NodeIps.isBehindNat(node);
   }
 
   /** Whether the node took part before its latest boot, and has not yet set up its pod network again. */
   public static boolean isBooting(Node node) {
     var listening = node.annotation(LISTENING);
-    return !listening.equals(mark(node)) && listening.startsWith(node.status().nodeInfo().kubeletVersion() + "/")
+    return !listening.equals(bootMarker(node)) && listening.startsWith(node.status().nodeInfo().kubeletVersion() + "/")
         && !NodeIps.isBehindNat(node);
   }
 
@@ -76,12 +76,12 @@ public final class PeerReports {
   /** Maps each Ready node that reports failures to the Ready nodes whose pods it cannot reach. */
   public static SortedMap<String, SortedSet<String>> unreachable(Collection<Node> nodes) {
     var reports = new TreeMap<String, SortedSet<String>>();
-    var reporters = nodes.stream().filter(node -> !node.annotation(UNREACHABLE).isEmpty() && counts(node)).toList();
-    var counting = reporters.isEmpty() ? Set.of()
-        : nodes.stream().filter(PeerReports::counts).map(Node::name).collect(Collectors.toSet());
+    var reporters = nodes.stream().filter(node -> !node.annotation(UNREACHABLE).isEmpty() && isVoter(node)).toList();
+    var voters = reporters.isEmpty() ? Set.of()
+        : nodes.stream().filter(PeerReports::isVoter).map(Node::name).collect(Collectors.toSet());
     for (var node : reporters) {
       Stream.of(node.annotation(UNREACHABLE).split(",", -1)).limit(NEIGHBOURS_MAX)
-          .filter(name -> counting.contains(name) && !name.equals(node.name()))
+          .filter(name -> voters.contains(name) && !name.equals(node.name()))
           .forEach(name -> reports.computeIfAbsent(node.name(), _ -> new TreeSet<>()).add(name));
     }
     return reports;
@@ -94,7 +94,7 @@ public final class PeerReports {
    * split.
    */
   public static SortedSet<String> isolated(Collection<Node> nodes) {
-    long size = nodes.stream().filter(PeerReports::counts).count();
+    long size = nodes.stream().filter(PeerReports::isVoter).count();
     long observers = Math.min(NEIGHBOURS_MAX, size - 1);
     var reports = unreachable(nodes).values();
     var votes = count(reports.stream().filter(names -> 2L * names.size() <= observers));
@@ -109,7 +109,7 @@ public final class PeerReports {
     return reports.flatMap(Set::stream).collect(Collectors.groupingBy(name -> name, Collectors.counting()));
   }
 
-  private static boolean counts(Node node) {
+  private static boolean isVoter(Node node) {
     return takesPart(node) && isReady(node);
   }
 

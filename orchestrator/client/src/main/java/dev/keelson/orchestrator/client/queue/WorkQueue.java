@@ -24,22 +24,22 @@ public final class WorkQueue<K> implements AutoCloseable {
   private final Backoff backoff;
   private final QueueObserver observer;
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition moved = lock.newCondition();
+  private final Condition changed = lock.newCondition();
 
   /** The queued keys, with the time at which each was added. */
   private final SequencedMap<K, Instant> ready = new LinkedHashMap<>();
-  private final Map<K, Instant> working = new HashMap<>();
+  private final Map<K, Instant> processing = new HashMap<>();
 
   /** Keys that were added while being processed. */
-  private final Map<K, Instant> again = new HashMap<>();
+  private final Map<K, Instant> dirty = new HashMap<>();
 
   private final Map<K, Instant> due = new HashMap<>();
-  private final PriorityQueue<Later<K>> later = new PriorityQueue<>(Comparator.comparing(Later::at));
+  private final PriorityQueue<DelayedKey<K>> delayQueue = new PriorityQueue<>(Comparator.comparing(DelayedKey::at));
   private final Map<K, Integer> failures = new HashMap<>();
-  private Instant seen = Instant.MIN;
+  private Instant lastClockReading = Instant.MIN;
   private boolean closed;
 
-  private record Later<K>(K key, Instant at) {}
+  private record DelayedKey<K>(K key, Instant at) {}
 
   public WorkQueue(InstantSource clock, Backoff backoff) {
     this(clock, backoff, QueueObserver.NONE);
@@ -109,16 +109,16 @@ public final class WorkQueue<K> implements AutoCloseable {
         if (!ready.isEmpty()) {
           var next = ready.pollFirstEntry();
           var now = clock.instant();
-          working.put(next.getKey(), now);
+          processing.put(next.getKey(), now);
           observer.taken(Duration.between(next.getValue(), now));
           return Optional.of(next.getKey());
         }
         var time = now(); // before the peek: it may reschedule the delayed keys
-        var soonest = later.peek();
+        var soonest = delayQueue.peek();
         if (soonest == null) {
-          moved.await();
+          changed.await();
         } else {
-          moved.awaitNanos(Duration.between(time, soonest.at()).toNanos());
+          changed.awaitNanos(Duration.between(time, soonest.at()).toNanos());
         }
       }
       return Optional.empty();
@@ -131,15 +131,15 @@ public final class WorkQueue<K> implements AutoCloseable {
   public void done(K key) {
     lock.lock();
     try {
-      var since = working.remove(key);
+      var since = processing.remove(key);
       if (since != null) {
         observer.done(Duration.between(since, clock.instant()));
       }
-      var wanted = again.remove(key);
-      if (wanted != null) {
+      var addedAt = dirty.remove(key);
+      if (addedAt != null) {
         due.remove(key);
-        ready.put(key, wanted);
-        moved.signal();
+        ready.put(key, addedAt);
+        changed.signal();
       }
     } finally {
       lock.unlock();
@@ -161,7 +161,7 @@ public final class WorkQueue<K> implements AutoCloseable {
     lock.lock();
     try {
       var now = clock.instant();
-      return working.values().stream().map(since -> Duration.between(since, now)).toList();
+      return processing.values().stream().map(since -> Duration.between(since, now)).toList();
     } finally {
       lock.unlock();
     }
@@ -173,7 +173,7 @@ public final class WorkQueue<K> implements AutoCloseable {
     lock.lock();
     try {
       closed = true;
-      moved.signalAll();
+      changed.signalAll();
     } finally {
       lock.unlock();
     }
@@ -181,10 +181,10 @@ public final class WorkQueue<K> implements AutoCloseable {
 
   private void enqueue(K key) {
     due.remove(key);
-    var place = working.containsKey(key) ? again : ready;
-    if (place.putIfAbsent(key, clock.instant()) == null) {
+    var target = processing.containsKey(key) ? dirty : ready;
+    if (target.putIfAbsent(key, clock.instant()) == null) {
       observer.added();
-      moved.signal();
+      changed.signal();
     }
   }
 
@@ -198,16 +198,16 @@ public final class WorkQueue<K> implements AutoCloseable {
     var known = due.get(key);
     if (known == null || at.isBefore(known)) {
       due.put(key, at);
-      later.add(new Later<>(key, at));
-      moved.signal();
+      delayQueue.add(new DelayedKey<>(key, at));
+      changed.signal();
     }
   }
 
   /** Queues the delayed keys that are due, and drops entries that an earlier one has superseded. */
   private void promote() {
     var now = now();
-    for (var next = later.peek(); next != null && !next.at().isAfter(now); next = later.peek()) {
-      later.remove();
+    for (var next = delayQueue.peek(); next != null && !next.at().isAfter(now); next = delayQueue.peek()) {
+      delayQueue.remove();
       if (due.remove(next.key(), next.at())) {
         enqueue(next.key());
       }
@@ -217,14 +217,14 @@ public final class WorkQueue<K> implements AutoCloseable {
   /** Returns the time. If the clock was set back, shifts the delayed keys too, so that they do not wait longer. */
   private Instant now() {
     var now = clock.instant();
-    if (now.isBefore(seen)) {
-      var back = Duration.between(now, seen);
-      var waiting = List.copyOf(later);
-      later.clear();
-      waiting.forEach(each -> later.add(new Later<>(each.key(), each.at().minus(back))));
+    if (now.isBefore(lastClockReading)) {
+      var back = Duration.between(now, lastClockReading);
+      var waiting = List.copyOf(delayQueue);
+      delayQueue.clear();
+      waiting.forEach(each -> delayQueue.add(new DelayedKey<>(each.key(), each.at().minus(back))));
       due.replaceAll((_, at) -> at.minus(back));
     }
-    seen = now;
+    lastClockReading = now;
     return now;
   }
 }

@@ -14,24 +14,24 @@ public final class AccessReviews {
   private static final Duration DENIED_TTL = Duration.ofSeconds(10);
 
   private final ApiClient client;
-  private final AnswerCache<Question, Boolean> answers;
+  private final TtlCache<CacheKey, Boolean> decisions;
 
-  private record Question(User user, Access access) {}
+  private record CacheKey(User user, Access access) {}
 
   /** @param client needs permission to create SubjectAccessReviews */
   public AccessReviews(ApiClient client, InstantSource clock) {
     this.client = client;
-    this.answers = new AnswerCache<>(clock);
+    this.decisions = new TtlCache<>(clock);
   }
 
   public boolean allows(User user, Access access) {
-    var question = new Question(user, access);
-    var known = answers.find(question);
+    var key = new CacheKey(user, access);
+    var known = decisions.find(key);
     if (known.isPresent()) {
       return known.get();
     }
     boolean granted = sendReview(user, access);
-    answers.put(question, granted, granted ? GRANTED_TTL : DENIED_TTL);
+    decisions.put(key, granted, granted ? GRANTED_TTL : DENIED_TTL);
     return granted;
   }
 

@@ -30,25 +30,25 @@ public final class ClientAuthentication {
 
   private final Supplier<ClientCertificates> certificates;
   private final ApiClient client;
-  private final AnswerCache<String, Optional<User>> tokens;
+  private final TtlCache<String, Optional<User>> tokens;
 
   /** {@code certificates} supplies the current verifier. The client needs permission to create TokenReviews. */
   public ClientAuthentication(Supplier<ClientCertificates> certificates, ApiClient client, InstantSource clock) {
     this.certificates = certificates;
     this.client = client;
-    this.tokens = new AnswerCache<>(clock);
+    this.tokens = new TtlCache<>(clock);
   }
 
   /** Throws a refusal if the client is not authenticated. */
   public User identify(HttpCall call) {
     return byCertificate(call).or(() -> byToken(call)).orElseThrow(Refusals::unauthorized)
-        .and(Names.AUTHENTICATED);
+        .withGroup(Names.AUTHENTICATED);
   }
 
   private Optional<User> byCertificate(HttpCall call) {
     try {
       return certificates.get().authenticate(call.clientCertificates());
-    } catch (BadCredentials strange) {
+    } catch (BadCredentials invalid) {
       return Optional.empty(); // it may have a token as well
     }
   }

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TunnelClient implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TunnelClient.class);
-  private static final Duration SILENCE_MAX = TunnelProtocol.PING_INTERVAL.plusSeconds(15);
+  private static final Duration IDLE_TIMEOUT = TunnelProtocol.PING_INTERVAL.plusSeconds(15);
   private static final Duration PAUSE_MIN = Duration.ofMillis(500);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(4);
 
@@ -43,19 +43,19 @@ public final class TunnelClient implements AutoCloseable {
 
   private final String query;
   private final InetSocketAddress agent;
-  private final SequencedMap<String, Path> given = new LinkedHashMap<>();
+  private final SequencedMap<String, Path> configured = new LinkedHashMap<>();
   private final LearnedServers learned;
-  private final Duration silenceMax;
+  private final Duration idleTimeout;
   private final Map<String, Worker> controls = new HashMap<>();
   private final Semaphore streams = new Semaphore(STREAMS_MAX);
   private final ExecutorService threads = Threads.executor("tunnel stream");
   private final Worker follower;
 
-  private TunnelClient(String node, InetSocketAddress agent, LearnedServers learned, Duration silenceMax) {
+  private TunnelClient(String node, InetSocketAddress agent, LearnedServers learned, Duration idleTimeout) {
     this.query = "?node=" + node;
     this.agent = agent;
     this.learned = learned;
-    this.silenceMax = silenceMax;
+    this.idleTimeout = idleTimeout;
     this.follower = Workers.SYSTEM.named("tunnel servers").cleanUp(() -> controls.values().forEach(Worker::cancel))
         .build(this::followServers);
   }
@@ -67,14 +67,14 @@ public final class TunnelClient implements AutoCloseable {
    */
   public static TunnelClient start(String node, InetSocketAddress agent, List<Path> kubeconfigs, LearnedServers learned)
       throws IOException {
-    return start(node, agent, kubeconfigs, learned, SILENCE_MAX);
+    return start(node, agent, kubeconfigs, learned, IDLE_TIMEOUT);
   }
 
   static TunnelClient start(String node, InetSocketAddress agent, List<Path> kubeconfigs, LearnedServers learned,
-      Duration silenceMax) throws IOException {
-    var client = new TunnelClient(node, agent, learned, silenceMax);
+      Duration idleTimeout) throws IOException {
+    var client = new TunnelClient(node, agent, learned, idleTimeout);
     for (var file : kubeconfigs) {
-      client.given.putIfAbsent(Kubeconfig.read(file).server(), file);
+      client.configured.putIfAbsent(Kubeconfig.read(file).server(), file);
     }
     client.follower.start();
     return client;
@@ -82,8 +82,8 @@ public final class TunnelClient implements AutoCloseable {
 
   /** The kubeconfig for each URL. */
   private Map<String, Path> servers() {
-    var servers = new LinkedHashMap<>(given);
-    learned.urls().forEach(url -> servers.putIfAbsent(url, given.firstEntry().getValue()));
+    var servers = new LinkedHashMap<>(configured);
+    learned.urls().forEach(url -> servers.putIfAbsent(url, configured.firstEntry().getValue()));
     return servers;
   }
 
@@ -119,10 +119,10 @@ public final class TunnelClient implements AutoCloseable {
         LOG.info("Opened the fallback tunnel to {}", url);
         pause = PAUSE_MIN;
         reported = false;
-        connection.control(silenceMax, () -> spawn(() -> stream(url, kubeconfig)));
+        connection.serveControl(idleTimeout, () -> spawn(() -> openStream(url, kubeconfig)));
       } catch (IOException failed) {
         if (!reported && !threads.isShutdown()) {
-          LOG.info("The fallback tunnel to {} is down; will retry: {}", url, Causes.ofConnection(failed));
+          LOG.info("The fallback tunnel to {} is down; will retry: {}", url, Causes.describeConnectionError(failed));
         }
         reported = true;
         pause = nextPause(pause, failed);
@@ -132,12 +132,12 @@ public final class TunnelClient implements AutoCloseable {
   }
 
   static Duration nextPause(Duration last, IOException failure) {
-    boolean lasting = failure instanceof SSLException
+    boolean permanent = failure instanceof SSLException
         || (failure instanceof Rejected rejected && rejected.status() < 500);
-    return Collections.min(List.of(last.multipliedBy(2), lasting ? REJECTED_PAUSE_MAX : PAUSE_MAX));
+    return Collections.min(List.of(last.multipliedBy(2), permanent ? REJECTED_PAUSE_MAX : PAUSE_MAX));
   }
 
-  private void stream(String url, Path kubeconfig) {
+  private void openStream(String url, Path kubeconfig) {
     if (!streams.tryAcquire()) {
       LOG.warn("Refused a tunnel stream for {}: {} streams are already open", url, STREAMS_MAX);
       return;
@@ -147,7 +147,7 @@ public final class TunnelClient implements AutoCloseable {
     } catch (IOException failed) {
       boolean unneeded = failed instanceof Rejected rejected && rejected.status() == 410;
       if (!unneeded && !threads.isShutdown()) {
-        LOG.warn("Failed to open a tunnel stream for {}: {}", url, Causes.ofConnection(failed));
+        LOG.warn("Failed to open a tunnel stream for {}: {}", url, Causes.describeConnectionError(failed));
       }
     } finally {
       streams.release();

@@ -6,8 +6,8 @@ import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.client.ClientConnection;
 import dev.keelson.serving.http.client.ClientRequest;
-import dev.keelson.serving.http.client.Parsing;
 import dev.keelson.serving.http.client.Sockets;
+import dev.keelson.serving.http.client.Strictness;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,8 +23,8 @@ import jdk.net.ExtendedSocketOptions;
 /** An upgraded connection to a server: a control connection or a stream. */
 final class TunnelConnection implements Closeable {
   private static final int HTTPS_PORT = 443;
-  private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
-  private static final Duration RESPONSE_MAX = Duration.ofSeconds(30);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
 
   private final Socket plain;
   private final Socket secure;
@@ -59,18 +59,18 @@ final class TunnelConnection implements Closeable {
       throw new IOException("the URL has no valid host name");
     }
     var host = url.getHost().replaceAll("[\\[\\]]", "");
-    var plain = GoDialer.connect(host, url.getPort() < 0 ? HTTPS_PORT : url.getPort(), CONNECT_MAX);
+    var plain = GoDialer.connect(host, url.getPort() < 0 ? HTTPS_PORT : url.getPort(), CONNECT_TIMEOUT);
     try {
       var config = Kubeconfig.read(kubeconfig);
       var headers = new ArrayList<>(TunnelProtocol.UPGRADE);
       headers.add(new Header("User-Agent", "kubelet"));
       config.token().ifPresent(token -> headers.add(new Header("Authorization", "Bearer " + token)));
-      var secure = Sockets.secure(config.tls(), plain, host, true, RESPONSE_MAX);
-      secure.setSoTimeout((int) RESPONSE_MAX.toMillis());
+      var secure = Sockets.startTls(config.tls(), plain, host, true, RESPONSE_TIMEOUT);
+      secure.setSoTimeout((int) RESPONSE_TIMEOUT.toMillis());
       var http = new ClientConnection(secure);
       var head = http.send(
           new ClientRequest("GET", url.getRawPath() + target, url.getRawAuthority(), headers, new byte[0]),
-          Parsing.STRICT);
+          Strictness.STRICT);
       if (!head.isUpgrade()) {
         throw new Rejected(head.status());
       }
@@ -82,8 +82,8 @@ final class TunnelConnection implements Closeable {
   }
 
   /** Handles control messages until the server closes the connection, or is silent for too long. */
-  void control(Duration silenceMax, Runnable openStream) throws IOException {
-    secure.setSoTimeout((int) silenceMax.toMillis());
+  void serveControl(Duration idleTimeout, Runnable openStream) throws IOException {
+    secure.setSoTimeout((int) idleTimeout.toMillis());
     for (int message = input.read(); message >= 0; message = input.read()) {
       if (message == TunnelProtocol.PING) {
         secure.getOutputStream().write(TunnelProtocol.PING);
@@ -101,7 +101,7 @@ final class TunnelConnection implements Closeable {
     plain.setKeepAlive(true);
     plain.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, seconds);
     plain.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, seconds);
-    try (var local = GoDialer.connect(agent.getAddress(), agent.getPort(), CONNECT_MAX)) {
+    try (var local = GoDialer.connect(agent.getAddress(), agent.getPort(), CONNECT_TIMEOUT)) {
       Threads.start("tunnel response", () -> copyToServer(local));
       // If the agent has closed first, the rest is discarded: closing now could drop the end of its response.
       var _ = copy(input, local.getOutputStream()) || copy(input, OutputStream.nullOutputStream());

@@ -24,7 +24,7 @@ class AccountTransportTest {
     boolean silent;
 
     @Override
-    public Answer send(Request request) {
+    public Response send(Request request) {
       asked.add(request.method() + " " + request.target());
       if (silent) {
         throw new Unreachable("nobody there", new IllegalStateException());
@@ -34,13 +34,13 @@ class AccountTransportTest {
           : answer(200, "{'kind':'Node','metadata':{'name':'w1'}}");
     }
 
-    private static Answer answer(int status, String json) {
-      return new Answer(status, json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+    private static Response answer(int status, String json) {
+      return new Response(status, json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
-    public Flow open(Request request) {
-      return new Flow(200, new ByteArrayInputStream(new byte[0]));
+    public StreamingResponse open(Request request) {
+      return new StreamingResponse(200, new ByteArrayInputStream(new byte[0]));
     }
   }
 

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.client.event;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.keelson.orchestrator.client.event.Correlator.Verdict;
+import dev.keelson.orchestrator.client.event.Correlator.Action;
 import dev.keelson.orchestrator.client.event.Correlator.Written;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -27,9 +27,9 @@ final class ObjectEventTest {
   @Test
   void events_of_two_parts_are_not_counted_as_one() {
     var correlator = new Correlator();
-    var first = assertInstanceOf(Verdict.Create.class, correlator.correlate(KUBELET, started("spec.containers{a}")));
-    correlator.written(first.same(), new Written("p.1", 1));
-    assertInstanceOf(Verdict.Create.class, correlator.correlate(KUBELET, started("spec.containers{b}")));
-    assertInstanceOf(Verdict.Count.class, correlator.correlate(KUBELET, started("spec.containers{a}")));
+    var first = assertInstanceOf(Action.Create.class, correlator.correlate(KUBELET, started("spec.containers{a}")));
+    correlator.recordWritten(first.same(), new Written("p.1", 1));
+    assertInstanceOf(Action.Create.class, correlator.correlate(KUBELET, started("spec.containers{b}")));
+    assertInstanceOf(Action.Count.class, correlator.correlate(KUBELET, started("spec.containers{a}")));
   }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.base.worker.SteppedWorkers;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.ObjectPage;
+import dev.keelson.orchestrator.client.ListResult;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -26,7 +26,7 @@ final class CatalogFollowerTest {
   void a_failed_pass_is_retried_with_backoff_and_an_unchanged_catalog_causes_no_other() {
     var server = server((_, method, _) -> {
       if (method.getName().equals("list")) {
-        return new ObjectPage(List.of(), "1");
+        return new ListResult(List.of(), "1");
       }
       throw new Unreachable("the watch broke", new IOException("reset"));
     });

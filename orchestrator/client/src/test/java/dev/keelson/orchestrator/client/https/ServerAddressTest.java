@@ -43,7 +43,7 @@ final class ServerAddressTest {
   }
 
   private static int post(ServingNames certified) throws Exception {
-    var identity = NodeCredentials.serving(
+    var identity = NodeCredentials.selfSigned(
         new Issuer(InstantSource.system(), new SecureRandom()), "api", certified, Duration.ofDays(1));
     var tls = SSLContext.getInstance("TLS");
     tls.init(KeyStores.presenting(identity.key(), identity.chain()),

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ChangeEvent;
 import dev.keelson.orchestrator.client.ChangeStream;
-import dev.keelson.orchestrator.client.ObjectPage;
+import dev.keelson.orchestrator.client.ListResult;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
@@ -35,13 +35,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class InformerTest {
-  private static ObjectPage page(String uid, String version) {
+  private static ListResult page(String uid, String version) {
     var pod = "{metadata: {name: web-0, namespace: default, uid: %s, resourceVersion: '%s'}}".formatted(uid, version);
-    return new ObjectPage(List.of(Yaml.object(pod)), version);
+    return new ListResult(List.of(Yaml.object(pod)), version);
   }
 
   /** A server with these lists, one after the other; the last can be followed, and nothing more happens. */
-  private static ApiClient server(Queue<ObjectPage> pages) {
+  private static ApiClient server(Queue<ListResult> pages) {
     var end = new CountDownLatch(1);
     return (ApiClient) Proxy.newProxyInstance(ApiClient.class.getClassLoader(), new Class<?>[] {ApiClient.class},
         (_, method, _) -> {
@@ -82,7 +82,7 @@ final class InformerTest {
           if (!method.getName().equals("listForCache")) {
             throw new Unreachable("connection reset", new IOException());
           }
-          return new ObjectPage(
+          return new ListResult(
               IntStream.range(0, objects).mapToObj(i -> Yaml.object("metadata: {name: n" + i + "}")).toList(), "1");
         });
     var bounds = new LinkedBlockingQueue<Long>();
@@ -277,9 +277,9 @@ final class InformerTest {
     try (var one = pool.open(); var other = pool.open()) {
       var pods = one.of(ResourceTypes.PODS);
       assertSame(pods, other.of(ResourceTypes.PODS));
-      one.leave(ResourceTypes.PODS);
+      one.release(ResourceTypes.PODS);
       assertSame(pods, other.of(ResourceTypes.PODS));
-      other.leave(ResourceTypes.PODS);
+      other.release(ResourceTypes.PODS);
       assertNotSame(pods, other.of(ResourceTypes.PODS));
     }
   }

@@ -53,7 +53,7 @@ final class ClusterDiscoveryTest {
   }
 
   private Identity serve(String certifiedAddress) throws Exception {
-    var identity = NodeCredentials.serving(new Issuer(InstantSource.system(), new SecureRandom()), "api",
+    var identity = NodeCredentials.selfSigned(new Issuer(InstantSource.system(), new SecureRandom()), "api",
         new ServingNames(List.of(), List.of(InetAddress.ofLiteral(certifiedAddress))), Duration.ofDays(1));
     var tls = SSLContext.getInstance("TLS");
     tls.init(KeyStores.presenting(identity.key(), identity.chain()), null, null);

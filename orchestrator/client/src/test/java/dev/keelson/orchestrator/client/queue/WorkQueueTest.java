@@ -18,7 +18,7 @@ final class WorkQueueTest {
   @Test
   void what_waits_comes_in_time_when_the_clock_is_set_back() throws InterruptedException {
     try (var queue = new WorkQueue<String>(
-        () -> base.get().plusNanos(System.nanoTime() - began), Backoff.USUAL)) {
+        () -> base.get().plusNanos(System.nanoTime() - began), Backoff.DEFAULT)) {
       queue.addAfter("beat", Duration.ofMillis(20));
       base.set(START.minus(Duration.ofHours(1)));
       assertEquals(Optional.of("beat"), queue.take());

@@ -41,8 +41,8 @@ public final class DefaultAccountController implements Controller {
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    boolean lives = namespaces.get(key).filter(namespace -> !namespace.isDeleting()).isPresent();
-    if (lives && accounts.get(new ObjectKey(key.name(), DEFAULT)).isEmpty()) {
+    boolean isActive = namespaces.get(key).filter(namespace -> !namespace.isDeleting()).isPresent();
+    if (isActive && accounts.get(new ObjectKey(key.name(), DEFAULT)).isEmpty()) {
       var account = ServiceAccount.empty();
       account.editMetadata().setName(DEFAULT).setNamespace(key.name());
       create(key.name(), account);

@@ -27,15 +27,15 @@ public final class TokenSecretController implements Controller {
   private final ApiClient client;
   private final Lister<Secret> secrets;
   private final Lister<ServiceAccount> accounts;
-  private final Supplier<String> authority;
+  private final Supplier<String> caBundle;
   private final TokenSigner signer;
 
-  /** @param authority the CA certificates of the API servers, in PEM */
-  public TokenSecretController(ControllerContext context, Supplier<String> authority, TokenSigner signer) {
+  /** @param caBundle the CA certificates of the API servers, in PEM */
+  public TokenSecretController(ControllerContext context, Supplier<String> caBundle, TokenSigner signer) {
     this.client = context.client();
     this.secrets = context.informers().of(Secret.TYPE);
     this.accounts = context.informers().of(ServiceAccount.TYPE);
-    this.authority = authority;
+    this.caBundle = caBundle;
     this.signer = signer;
   }
 
@@ -70,7 +70,7 @@ public final class TokenSecretController implements Controller {
     var key = new ObjectKey(secret.namespace(), TokenSecretPlan.accountName(secret));
     // Only the server can confirm that an account is gone: the informer may have received the secret first.
     var account = accounts.get(key).or(() -> client.find(ServiceAccount.TYPE, key));
-    return TokenSecretPlan.step(secret, account, authority.get(), () -> signer.sign(key.namespace(), key.name(),
+    return TokenSecretPlan.step(secret, account, caBundle.get(), () -> signer.sign(key.namespace(), key.name(),
         account.map(ServiceAccount::uid).orElse(""), secret.name()));
   }
 }

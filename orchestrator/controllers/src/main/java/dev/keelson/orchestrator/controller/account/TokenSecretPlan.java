@@ -35,10 +35,10 @@ final class TokenSecretPlan {
    * Compares a secret with its service account.
    *
    * @param account the account; empty if it was deleted
-   * @param authority the CA certificates of the API servers, in PEM
+   * @param caBundle the CA certificates of the API servers, in PEM
    * @param token creates a token
    */
-  static Step step(Secret secret, Optional<ServiceAccount> account, String authority, Supplier<String> token) {
+  static Step step(Secret secret, Optional<ServiceAccount> account, String caBundle, Supplier<String> token) {
     var uid = secret.annotation(ACCOUNT_UID);
     if (account.isEmpty() || !(uid.isEmpty() || uid.equals(account.get().uid()))) {
       return new Step.Delete();
@@ -46,7 +46,7 @@ final class TokenSecretPlan {
     var desired = secret.copy();
     desired.editMetadata().editAnnotations().put(ACCOUNT_UID, account.get().uid());
     var data = desired.editData();
-    data.put("ca.crt", authority.getBytes(StandardCharsets.UTF_8));
+    data.put("ca.crt", caBundle.getBytes(StandardCharsets.UTF_8));
     if (data.getOrZero("namespace").length == 0) {
       data.put("namespace", secret.namespace().getBytes(StandardCharsets.UTF_8));
     }

@@ -49,16 +49,17 @@ public final class AttachDetachController implements Controller {
   private final boolean forceOnTimeout;
   private final Lister<Node> nodes;
   private final Lister<VolumeAttachment> attachments;
-  private final Demands demands;
+  private final DesiredVolumes demands;
   private final Attacher attacher;
   /** The state from the previous pass, only for nodes that have or need attachments. */
-  private final Map<String, Memory> memories = new ConcurrentHashMap<>();
+  private final Map<String, PreviousPass> previousPasses = new ConcurrentHashMap<>();
   /** Nodes that wait for a claim, a volume, or a detachment from another node. */
   private final Set<ObjectKey> waiting = ConcurrentHashMap.newKeySet();
-  private BiConsumer<ObjectKey, Duration> wakeAfter = (_, _) -> { };
+  private BiConsumer<ObjectKey, Duration> enqueueLater = (_, _) -> { };
 
-  private record Memory(Map<String, Instant> unneededSince, Set<String> inUse, Set<Warnings.Warning> warnings) {
-    static final Memory NONE = new Memory(Map.of(), Set.of(), Set.of());
+  private record PreviousPass(Map<String, Instant> unneededSince, Set<String> inUse,
+      Set<AttachEvents.Warning> warnings) {
+    static final PreviousPass NONE = new PreviousPass(Map.of(), Set.of(), Set.of());
   }
 
   /** One view of a node, from the caches or from the server, and the plan for it. */
@@ -76,7 +77,7 @@ public final class AttachDetachController implements Controller {
     clock = context.clock();
     nodes = context.informers().of(Node.TYPE);
     attachments = context.informers().of(VolumeAttachment.TYPE);
-    demands = new Demands(context.informers());
+    demands = new DesiredVolumes(context.informers());
     attacher = new Attacher(client, attachments, demands);
   }
 
@@ -87,30 +88,30 @@ public final class AttachDetachController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    wakeAfter = sources::wakeAfter;
+    enqueueLater = sources::enqueueAfter;
     sources.on(Pod.TYPE, (before, after) -> {
-      var was = before.flatMap(Demands::nodeOf);
-      var is = after.flatMap(Demands::nodeOf);
-      if (!was.equals(is)) {
-        is.or(() -> was).map(ObjectKey::of).ifPresent(sources::wake);
+      var oldNode = before.flatMap(DesiredVolumes::nodeOf);
+      var newNode = after.flatMap(DesiredVolumes::nodeOf);
+      if (!oldNode.equals(newNode)) {
+        newNode.or(() -> oldNode).map(ObjectKey::of).ifPresent(sources::enqueue);
       }
     });
     sources.on(Node.TYPE, (before, after) -> {
       if (!before.map(NodeVolumes::of).equals(after.map(NodeVolumes::of))) {
-        after.or(() -> before).map(ObjectKey::of).ifPresent(sources::wake);
+        after.or(() -> before).map(ObjectKey::of).ifPresent(sources::enqueue);
       }
     });
     sources.on(VolumeAttachment.TYPE, (before, after) -> {
-      after.or(() -> before).ifPresent(attachment -> sources.wake(ObjectKey.of(attachment.spec().nodeName())));
+      after.or(() -> before).ifPresent(attachment -> sources.enqueue(ObjectKey.of(attachment.spec().nodeName())));
       if (after.isEmpty()) {
-        waiting.forEach(sources::wake);
+        waiting.forEach(sources::enqueue);
       }
     });
-    sources.on(PersistentVolumeClaim.TYPE, (_, _) -> waiting.forEach(sources::wake));
-    sources.on(PersistentVolume.TYPE, (_, _) -> waiting.forEach(sources::wake));
+    sources.on(PersistentVolumeClaim.TYPE, (_, _) -> waiting.forEach(sources::enqueue));
+    sources.on(PersistentVolume.TYPE, (_, _) -> waiting.forEach(sources::enqueue));
     sources.on(CSIDriver.TYPE, (before, after) -> {
-      if (Demands.requiresAttachment(before) != Demands.requiresAttachment(after)) {
-        nodes.all().stream().map(ObjectKey::of).forEach(sources::wake);
+      if (DesiredVolumes.requiresAttachment(before) != DesiredVolumes.requiresAttachment(after)) {
+        nodes.all().stream().map(ObjectKey::of).forEach(sources::enqueue);
       }
     });
   }
@@ -127,19 +128,19 @@ public final class AttachDetachController implements Controller {
     if (pass.changesStatus() || !pass.plan().detach().isEmpty()) {
       // The node may have begun to mount, or a detachment may have begun, since the caches were updated.
       var current = client.find(Node.TYPE, key);
-      pass = plan(name, current, needed, current.map(node -> confirmed(existing, node)).orElse(existing));
+      pass = plan(name, current, needed, current.map(node -> reread(existing, node)).orElse(existing));
     }
-    var warnings = new Warnings(events, memories.getOrDefault(name, Memory.NONE).warnings());
+    var warnings = new AttachEvents(events, previousPasses.getOrDefault(name, PreviousPass.NONE).warnings());
     if (pass.attachments().isEmpty() && needed.byAttachment().isEmpty()) {
-      memories.remove(name);
+      previousPasses.remove(name);
     } else {
-      memories.put(name, new Memory(pass.plan().unneededSince(), pass.node().inUse(), warnings.recorded()));
+      previousPasses.put(name, new PreviousPass(pass.plan().unneededSince(), pass.node().inUse(), warnings.recorded()));
     }
     var now = clock.instant();
-    pass.plan().deadline().ifPresent(deadline -> wakeAfter.accept(key, Duration.between(now, deadline)));
+    pass.plan().deadline().ifPresent(deadline -> enqueueLater.accept(key, Duration.between(now, deadline)));
     for (var attachment : pass.attachments()) {
       warnings.check(attachment, Optional.ofNullable(needed.byAttachment().get(attachment.name())), now)
-          .ifPresent(delay -> wakeAfter.accept(key, delay));
+          .ifPresent(delay -> enqueueLater.accept(key, delay));
     }
     if (pass.changesStatus()) {
       writeStatus(pass, needed.byAttachment().values());
@@ -147,15 +148,16 @@ public final class AttachDetachController implements Controller {
     return execute(key, pass, needed.complete(), warnings);
   }
 
-  private Pass plan(String name, Optional<Node> object, Demands.OnNode needed, List<Attachment> existing) {
-    var memory = memories.getOrDefault(name, Memory.NONE);
-    var node = object.map(NodeVolumes::of).orElseGet(() -> NodeVolumes.deleted(name, memory.inUse()));
+  private Pass plan(String name, Optional<Node> object, DesiredVolumes.OnNode needed, List<Attachment> existing) {
+    var previous = previousPasses.getOrDefault(name, PreviousPass.NONE);
+    var node = object.map(NodeVolumes::of).orElseGet(() -> NodeVolumes.deleted(name, previous.inUse()));
     return new Pass(object, node, existing,
-        AttachPlan.of(node, needed.byAttachment(), existing, memory.unneededSince(), clock.instant(), forceOnTimeout));
+        AttachPlan.of(node, needed.byAttachment(), existing, previous.unneededSince(), clock.instant(),
+            forceOnTimeout));
   }
 
   /** Reads again those attachments that the node does not list yet, or no longer. */
-  private List<Attachment> confirmed(List<Attachment> cached, Node object) {
+  private List<Attachment> reread(List<Attachment> cached, Node object) {
     var node = NodeVolumes.of(object);
     var listed = node.byAttachment(node.attached());
     return cached.stream().flatMap(each -> !each.isAttached() || listed.containsKey(each.name()) ? Stream.of(each)
@@ -167,7 +169,7 @@ public final class AttachDetachController implements Controller {
    * A node reports a volume as in use, and mounts it only if the volume is listed as attached afterwards. So once a
    * volume is removed from the list in a version in which it is not in use, it is safe to detach.
    */
-  private void writeStatus(Pass pass, Collection<Demand> needed) {
+  private void writeStatus(Pass pass, Collection<DesiredVolume> needed) {
     var node = pass.object().orElseThrow();
     var patch = Node.empty();
     patch.editMetadata().setResourceVersion(node.metadata().resourceVersion());
@@ -186,7 +188,7 @@ public final class AttachDetachController implements Controller {
   }
 
   /** Executes the plan. A rejected request for one volume does not block the others. */
-  private Outcome execute(ObjectKey key, Pass pass, boolean complete, Warnings warnings) {
+  private Outcome execute(ObjectKey key, Pass pass, boolean complete, AttachEvents warnings) {
     var failures = new ArrayList<Refusal>();
     for (var attachment : pass.plan().detach()) {
       try {
@@ -216,8 +218,8 @@ public final class AttachDetachController implements Controller {
   }
 
   private void detach(Attachment attachment, NodeVolumes node) {
-    boolean deleted = client.deleteIfThere(VolumeAttachment.TYPE, ObjectKey.of(attachment.name()),
-        Deletion.usual().ifUid(attachment.object().uid()));
+    boolean deleted = client.deleteIfExists(VolumeAttachment.TYPE, ObjectKey.of(attachment.name()),
+        Deletion.defaults().ifUid(attachment.object().uid()));
     var mounted = node.byAttachment(node.inUse()).get(attachment.name());
     if (deleted && mounted != null) {
       var state = node.isFenced(attachment) ? "fenced" : node.state().name().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * @param unneededSince when each attachment was first found unneeded
  * @param deadline when the next volume will be detached by force
  */
-record AttachPlan(List<Demand> attach, List<Attachment> detach, Set<String> attached,
+record AttachPlan(List<DesiredVolume> attach, List<Attachment> detach, Set<String> attached,
     Map<String, Instant> unneededSince, Optional<Instant> deadline) {
   /** How long a node that is not ready has to unmount a volume, as in Kubernetes. */
   static final Duration UNMOUNT_TIMEOUT = Duration.ofMinutes(6);
@@ -31,7 +31,7 @@ record AttachPlan(List<Demand> attach, List<Attachment> detach, Set<String> atta
    * @param before {@link #unneededSince} of the previous plan
    * @param forceOnTimeout whether a node that is not ready loses its volumes after the timeout
    */
-  static AttachPlan of(NodeVolumes node, Map<String, Demand> demands, List<Attachment> attachments,
+  static AttachPlan of(NodeVolumes node, Map<String, DesiredVolume> demands, List<Attachment> attachments,
       Map<String, Instant> before, Instant now, boolean forceOnTimeout) {
     var inUse = node.byAttachment(node.inUse());
     var missing = new TreeMap<>(demands);

@@ -24,31 +24,31 @@ final class Attacher {
 
   private final ApiClient client;
   private final Lister<VolumeAttachment> attachments;
-  private final Demands demands;
+  private final DesiredVolumes demands;
   /** Held from the search for other attachments until the creation. */
   private final ReentrantLock exclusive = new ReentrantLock();
 
-  Attacher(ApiClient client, Lister<VolumeAttachment> attachments, Demands demands) {
+  Attacher(ApiClient client, Lister<VolumeAttachment> attachments, DesiredVolumes demands) {
     this.client = client;
     this.attachments = attachments;
     this.demands = demands;
   }
 
   /** Returns why the volume has to wait, or nothing if its attachment now exists. */
-  Optional<String> attach(Demand demand, String node) {
+  Optional<String> attach(DesiredVolume demand, String node) {
     var volume = demand.volume();
     if (!demand.isExclusive()) {
       client.createIfAbsent(VolumeAttachment.TYPE, "", attachment(volume, node));
       return Optional.empty();
     }
-    var holders = otherNodes(attachments.all().stream().filter(each -> isOf(each, volume)), node);
+    var holders = otherNodes(attachments.all().stream().filter(each -> isForVolume(each, volume)), node);
     if (holders.isEmpty()) {
       holders = attachIfFree(volume, node);
     }
-    return holders.isEmpty() ? Optional.empty() : Optional.of(conflict(demand, holders));
+    return holders.isEmpty() ? Optional.empty() : Optional.of(multiAttachMessage(demand, holders));
   }
 
-  private boolean isOf(VolumeAttachment attachment, CsiVolume volume) {
+  private boolean isForVolume(VolumeAttachment attachment, CsiVolume volume) {
     return attachment.spec().attacher().equals(volume.driver())
         && demands.volumeOf(attachment).filter(other -> other.handle().equals(volume.handle())).isPresent();
   }
@@ -90,7 +90,7 @@ final class Attacher {
   }
 
   /** Returns the Multi-Attach message, which does not reveal the names of pods in other namespaces. */
-  private String conflict(Demand demand, List<String> holders) {
+  private String multiAttachMessage(DesiredVolume demand, List<String> holders) {
     var users = holders.stream().map(node -> demands.on(node).byAttachment().get(demand.volume().attachmentName(node)))
         .filter(Objects::nonNull).flatMap(other -> other.pods().stream()).toList();
     var namespaces = demand.pods().stream().map(Pod::namespace).collect(Collectors.toSet());

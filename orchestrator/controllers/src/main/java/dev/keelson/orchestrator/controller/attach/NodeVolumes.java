@@ -28,8 +28,8 @@ record NodeVolumes(String name, State state, boolean managed, Set<String> inUse,
     var status = node.status();
     return new NodeVolumes(node.name(), state(node),
         node.metadata().annotations().containsKey(VolumeAnnotations.MANAGED_ATTACH),
-        ofCsi(status.volumesInUse().stream()),
-        ofCsi(status.volumesAttached().stream().map(AttachedVolume::name)), FencedNodes.volumes(node));
+        csiOnly(status.volumesInUse().stream()),
+        csiOnly(status.volumesAttached().stream().map(AttachedVolume::name)), FencedNodes.volumes(node));
   }
 
   /** Returns the state of a deleted node, whose machine may still have the last reported volumes mounted. */
@@ -48,7 +48,7 @@ record NodeVolumes(String name, State state, boolean managed, Set<String> inUse,
     return node.status().isTrue("Ready") ? State.READY : State.NOT_READY;
   }
 
-  private static Set<String> ofCsi(Stream<String> names) {
+  private static Set<String> csiOnly(Stream<String> names) {
     return names.filter(NodeVolumes::isCsi).collect(Collectors.toUnmodifiableSet());
   }
 

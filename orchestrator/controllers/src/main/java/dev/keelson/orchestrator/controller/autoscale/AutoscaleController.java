@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.controller.autoscale;
 
-import dev.keelson.orchestrator.client.discovery.ScaledKinds;
+import dev.keelson.orchestrator.client.discovery.ScaleClient;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
@@ -18,16 +18,16 @@ public final class AutoscaleController implements Controller {
 
   private final ControllerContext context;
   private final Lister<HorizontalPodAutoscaler> autoscalers;
-  private final Scales scales;
-  private final Metrics metrics;
+  private final ScaleTargets scales;
+  private final MetricReader metrics;
   private final Recommendations recommendations = new Recommendations();
 
   public AutoscaleController(ControllerContext context) {
     this.context = context;
     autoscalers = context.informers().of(HorizontalPodAutoscaler.TYPE);
-    var kinds = new ScaledKinds(context.client());
-    scales = new Scales(kinds, context.informers().of(Pod.TYPE));
-    metrics = new Metrics(context, kinds);
+    var kinds = new ScaleClient(context.client());
+    scales = new ScaleTargets(kinds, context.informers().of(Pod.TYPE));
+    metrics = new MetricReader(context, kinds);
   }
 
   @Override
@@ -41,7 +41,7 @@ public final class AutoscaleController implements Controller {
     sources.on(HorizontalPodAutoscaler.TYPE, (before, after) -> {
       var spec = after.map(HorizontalPodAutoscaler::spec);
       if (before.isEmpty() || !before.map(HorizontalPodAutoscaler::spec).equals(spec)) {
-        after.or(() -> before).map(ObjectKey::of).ifPresent(sources::wake);
+        after.or(() -> before).map(ObjectKey::of).ifPresent(sources::enqueue);
       }
     });
   }

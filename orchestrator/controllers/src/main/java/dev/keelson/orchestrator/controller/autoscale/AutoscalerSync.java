@@ -17,15 +17,15 @@ import java.util.stream.Collectors;
 /** One reconciliation of one autoscaler (kubernetes' reconcileAutoscaler). One controller worker uses an instance. */
 final class AutoscalerSync {
   private final ControllerContext context;
-  private final Scales scales;
-  private final Metrics metrics;
+  private final ScaleTargets scales;
+  private final MetricReader metrics;
   private final Recommendations recommendations;
   private final ObjectKey key;
   private final HorizontalPodAutoscaler autoscaler;
   private final HorizontalPodAutoscalerStatus status;
   private final Instant now;
 
-  AutoscalerSync(ControllerContext context, Scales scales, Metrics metrics, Recommendations recommendations,
+  AutoscalerSync(ControllerContext context, ScaleTargets scales, MetricReader metrics, Recommendations recommendations,
       ObjectKey key, HorizontalPodAutoscaler autoscaler) {
     this.context = context;
     this.scales = scales;
@@ -43,10 +43,10 @@ final class AutoscalerSync {
     var scale = scale();
     if (scale.isPresent()) {
       var desired = desired(scale.get());
-      status.setCurrentReplicas(scale.get().current());
-      desired.ifPresent(wanted -> follow(scale.get(), wanted));
+      status.setCurrentReplicas(scale.get().statusReplicas());
+      desired.ifPresent(wanted -> rescale(scale.get(), wanted));
     }
-    write();
+    writeStatus();
   }
 
   private Optional<ScaleTarget> scale() {
@@ -56,7 +56,7 @@ final class AutoscalerSync {
           "the HPA controller was able to get the target's current scale");
       return Optional.of(scale);
     } catch (Refusal refusal) {
-      event(EventType.WARNING, "FailedGetScale", refusal.text());
+      recordEvent(EventType.WARNING, "FailedGetScale", refusal.text());
       putCondition("AbleToScale", "False", "FailedGetScale",
           "the HPA controller was unable to get the target's current scale: " + refusal.text());
       return Optional.empty();
@@ -65,64 +65,65 @@ final class AutoscalerSync {
 
   /** Returns the desired replicas; empty if they cannot be computed. */
   private Optional<Desired> desired(ScaleTarget scale) {
-    int least = autoscaler.spec().minReplicas().orElse(1);
-    int most = autoscaler.spec().maxReplicas();
-    int current = scale.wanted();
-    if (current == 0 && least != 0) {
+    int minReplicas = autoscaler.spec().minReplicas().orElse(1);
+    int maxReplicas = autoscaler.spec().maxReplicas();
+    int current = scale.specReplicas();
+    if (current == 0 && minReplicas != 0) {
       putCondition("ScalingActive", "False", "ScalingDisabled",
           "scaling is disabled since the replica count of the target is zero");
       return Optional.of(new Desired(0, ""));
     }
-    if (current > most) {
-      return Optional.of(new Desired(most, "Current number of replicas above Spec.MaxReplicas"));
+    if (current > maxReplicas) {
+      return Optional.of(new Desired(maxReplicas, "Current number of replicas above Spec.MaxReplicas"));
     }
-    if (current < least) {
-      return Optional.of(new Desired(least, "Current number of replicas below Spec.MinReplicas"));
+    if (current < minReplicas) {
+      return Optional.of(new Desired(minReplicas, "Current number of replicas below Spec.MinReplicas"));
     }
-    return measured(scale).map(reading -> limited(reading, current, least, most));
+    return readMetrics(scale).map(reading -> applyBehavior(reading, current, minReplicas, maxReplicas));
   }
 
-  private Optional<Metrics.Reading> measured(ScaleTarget scale) {
+  private Optional<MetricReader.Reading> readMetrics(ScaleTarget scale) {
     if (scale.selector().isEmpty()) {
-      event(EventType.WARNING, "SelectorRequired", "selector is required");
+      recordEvent(EventType.WARNING, "SelectorRequired", "selector is required");
       putCondition("ScalingActive", "False", "InvalidSelector", "the HPA target's scale is missing a selector");
       return Optional.empty();
     }
-    var scaling = scales.scaling(scale);
-    if (scaling.size() > 1) {
+    var controllingHpas = scales.overlappingAutoscalers(scale);
+    if (controllingHpas.size() > 1) {
       var message = "pods by selector %s are controlled by multiple HPAs: [%s]".formatted(scale.selector(),
-          scaling.stream().map(ObjectKey::toString).collect(Collectors.joining(" ")));
-      event(EventType.WARNING, "AmbiguousSelector", message);
+          controllingHpas.stream().map(ObjectKey::toString).collect(Collectors.joining(" ")));
+      recordEvent(EventType.WARNING, "AmbiguousSelector", message);
       putCondition("ScalingActive", "False", "AmbiguousSelector", message);
       return Optional.empty();
     }
-    var rows = autoscaler.spec().metrics();
-    var readings = new ArrayList<Metrics.Reading>();
-    var failures = new ArrayList<Metrics.Unreadable>();
-    rows.forEach(row -> {
+    var metricSpecs = autoscaler.spec().metrics();
+    var readings = new ArrayList<MetricReader.Reading>();
+    var failures = new ArrayList<MetricReader.Unreadable>();
+    metricSpecs.forEach(metricSpec -> {
       try {
-        readings.add(metrics.read(row, scale, Tolerance.of(autoscaler)));
-      } catch (Metrics.Unreadable failure) {
-        event(EventType.WARNING, failure.reason(), failure.text());
+        readings.add(metrics.read(metricSpec, scale, Tolerance.of(autoscaler)));
+      } catch (MetricReader.Unreadable failure) {
+        recordEvent(EventType.WARNING, failure.reason(), failure.text());
         failures.add(failure);
       }
     });
-    status.setCurrentMetrics(readings.stream().map(Metrics.Reading::status).toList());
-    return highest(readings, failures, scale, rows.size());
+    status.setCurrentMetrics(readings.stream().map(MetricReader.Reading::status).toList());
+    return highest(readings, failures, scale, metricSpecs.size());
   }
 
   /** Returns the reading with the most replicas. While any metric fails, only scaling up is allowed. */
-  private Optional<Metrics.Reading> highest(
-      List<Metrics.Reading> readings, List<Metrics.Unreadable> failures, ScaleTarget scale, int rows) {
+  private Optional<MetricReader.Reading> highest(
+      List<MetricReader.Reading> readings, List<MetricReader.Unreadable> failures, ScaleTarget scale, int metricSpecs) {
     var highest = readings.stream().max((left, right) -> Integer.compare(left.replicas(), right.replicas()));
-    boolean unsure = !failures.isEmpty() && highest.map(best -> best.replicas() < scale.wanted()).orElse(true);
-    if (unsure) {
+    boolean incomplete = !failures.isEmpty() && highest.map(best -> best.replicas() < scale.specReplicas())
+        .orElse(true);
+    if (incomplete) {
       var first = failures.getFirst();
       putCondition("ScalingActive", "False", first.reason(),
           "the HPA was unable to compute the replica count: " + first.text());
-      event(EventType.WARNING, "FailedComputeMetricsReplicas",
+      recordEvent(EventType.WARNING, "FailedComputeMetricsReplicas",
           "invalid metrics (%d invalid out of %d), first error is: %s"
-              .formatted(failures.size(), rows, first.chain()));
+              .formatted(failures.size(), metricSpecs, first.fullMessage()));
       return Optional.empty();
     }
     highest.ifPresent(best -> putCondition("ScalingActive", "True", "ValidMetricFound",
@@ -130,17 +131,17 @@ final class AutoscalerSync {
     return highest;
   }
 
-  private Desired limited(Metrics.Reading reading, int current, int least, int most) {
-    recommendations.desired(key, reading.replicas(), current, now);
+  private Desired applyBehavior(MetricReader.Reading reading, int current, int minReplicas, int maxReplicas) {
+    recommendations.recordRecommendation(key, reading.replicas(), current, now);
     var behavior = Behavior.of(autoscaler);
     int stable = behavior.map(rules -> stabilized(rules, current))
         .orElseGet(() -> recommendations.highest(key, Behavior.DOWN_WINDOW, now));
-    reportSteady(reading.replicas(), stable, behavior.isPresent() && reading.replicas() >= current);
-    var pace = behavior.map(rules -> ScalingRate.of(stable, limits(rules, current, least, most)))
-        .orElseGet(() -> ScalingRate.of(stable, current, least, most));
-    Conditions.put(status, pace.limited(), now);
-    var reason = pace.replicas() > current ? reading.name() + " above target" : "All metrics below target";
-    return new Desired(pace.replicas(), reason);
+    reportStabilization(reading.replicas(), stable, behavior.isPresent() && reading.replicas() >= current);
+    var bounded = behavior.map(rules -> ScalingRate.of(stable, limits(rules, current, minReplicas, maxReplicas)))
+        .orElseGet(() -> ScalingRate.of(stable, current, minReplicas, maxReplicas));
+    Conditions.put(status, bounded.limited(), now);
+    var reason = bounded.replicas() > current ? reading.name() + " above target" : "All metrics below target";
+    return new Desired(bounded.replicas(), reason);
   }
 
   /** Clamps the current replicas to the range recommended during the stabilization windows. */
@@ -150,12 +151,13 @@ final class AutoscalerSync {
     return Math.min(Math.max(current, lowest), highest);
   }
 
-  private ScalingRate.Limits limits(Behavior rules, int current, int least, int most) {
+  private ScalingRate.Limits limits(Behavior rules, int current, int minReplicas, int maxReplicas) {
     var recentChanges = recommendations.recentChanges(key, now);
-    return new ScalingRate.Limits(least, most, rules.least(current, recentChanges), rules.most(current, recentChanges));
+    return new ScalingRate.Limits(minReplicas, maxReplicas, rules.scaleDownLimit(current, recentChanges),
+        rules.scaleUpLimit(current, recentChanges));
   }
 
-  private void reportSteady(int wanted, int stable, boolean upwards) {
+  private void reportStabilization(int wanted, int stable, boolean upwards) {
     if (stable == wanted) {
       putCondition("AbleToScale", "True", "ReadyForNewScale", "recommended size matches current size");
     } else if (upwards) {
@@ -167,8 +169,8 @@ final class AutoscalerSync {
     }
   }
 
-  private void follow(ScaleTarget scale, Desired desired) {
-    int current = scale.wanted();
+  private void rescale(ScaleTarget scale, Desired desired) {
+    int current = scale.specReplicas();
     status.setDesiredReplicas(desired.replicas());
     if (desired.replicas() == current) {
       return;
@@ -176,17 +178,17 @@ final class AutoscalerSync {
     try {
       scale.write(context.client(), desired.replicas());
     } catch (Refusal refusal) {
-      event(EventType.WARNING, "FailedRescale",
+      recordEvent(EventType.WARNING, "FailedRescale",
           "New size: %d; reason: %s; error: %s".formatted(desired.replicas(), desired.reason(), refusal.text()));
       putCondition("AbleToScale", "False", "FailedUpdateScale",
           "the HPA controller was unable to update the target scale: " + refusal.text());
       status.setDesiredReplicas(current);
       return;
     }
-    recommendations.change(key, desired.replicas() - current, now);
+    recommendations.recordScaling(key, desired.replicas() - current, now);
     putCondition("AbleToScale", "True", "SucceededRescale",
         "the HPA controller was able to update the target scale to " + desired.replicas());
-    event(EventType.NORMAL, "SuccessfulRescale",
+    recordEvent(EventType.NORMAL, "SuccessfulRescale",
         "New size: %d; reason: %s".formatted(desired.replicas(), desired.reason()));
     status.setLastScaleTime(now);
   }
@@ -195,11 +197,11 @@ final class AutoscalerSync {
     Conditions.put(status, new Condition(type, value, reason, message), now);
   }
 
-  private void event(EventType type, String reason, String message) {
+  private void recordEvent(EventType type, String reason, String message) {
     context.events().record(autoscaler, type, reason, message);
   }
 
-  private void write() {
+  private void writeStatus() {
     status.setDesiredReplicasIfUnset(0);
     if (!autoscaler.status().sameAs(status)) {
       context.client().updateStatus(HorizontalPodAutoscaler.TYPE, autoscaler.copy().setStatus(status));

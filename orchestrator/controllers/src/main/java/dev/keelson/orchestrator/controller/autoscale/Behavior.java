@@ -36,41 +36,41 @@ record Behavior(Rules up, Rules down) {
         new Behavior(rules(behavior.scaleUp(), Duration.ZERO), rules(behavior.scaleDown(), DOWN_WINDOW)));
   }
 
-  private static Rules rules(HPAScalingRules rules, Duration usualWindow) {
+  private static Rules rules(HPAScalingRules rules, Duration defaultWindow) {
     var window = rules.stabilizationWindowSeconds();
     var policies = rules.policies().stream().map(policy -> new Policy(
         policy.type().equals("Percent"), policy.value(),
         Duration.ofSeconds(policy.periodSeconds())));
-    return new Rules(window.isPresent() ? Duration.ofSeconds(window.getAsInt()) : usualWindow,
+    return new Rules(window.isPresent() ? Duration.ofSeconds(window.getAsInt()) : defaultWindow,
         rules.selectPolicy().orElse("Max"), policies.toList());
   }
 
   /** Returns the most replicas that the scale-up policies allow now. */
-  int most(int current, RecentChanges recentChanges) {
+  int scaleUpLimit(int current, RecentChanges recentChanges) {
     return limit(up, current, up.select().equals("Min") ? Math::min : Math::max, policy -> {
-      int before = before(policy, current, recentChanges);
+      int before = replicasAtPeriodStart(policy, current, recentChanges);
       return policy.isPercent() ? (int) Math.ceil(before * (1 + policy.value() / 100.0)) : before + policy.value();
     }, Math::max);
   }
 
   /** Returns the fewest replicas that the scale-down policies allow now. */
-  int least(int current, RecentChanges recentChanges) {
+  int scaleDownLimit(int current, RecentChanges recentChanges) {
     return limit(down, current, down.select().equals("Min") ? Math::max : Math::min, policy -> {
-      int before = before(policy, current, recentChanges);
+      int before = replicasAtPeriodStart(policy, current, recentChanges);
       return policy.isPercent() ? (int) (before * (1 - policy.value() / 100.0)) : before - policy.value();
     }, Math::min);
   }
 
-  private static int before(Policy policy, int current, RecentChanges recentChanges) {
+  private static int replicasAtPeriodStart(Policy policy, int current, RecentChanges recentChanges) {
     return current - recentChanges.added(policy.period()) + recentChanges.removed(policy.period());
   }
 
   /** Combines the policies. {@code bound} keeps an earlier overshoot from reversing the scaling direction. */
-  private static int limit(Rules rules, int current, IntBinaryOperator choice, ToIntFunction<Policy> of,
+  private static int limit(Rules rules, int current, IntBinaryOperator choice, ToIntFunction<Policy> policyLimit,
       IntBinaryOperator bound) {
     if (rules.select().equals("Disabled")) {
       return current;
     }
-    return bound.applyAsInt(current, rules.policies().stream().mapToInt(of).reduce(choice).orElse(current));
+    return bound.applyAsInt(current, rules.policies().stream().mapToInt(policyLimit).reduce(choice).orElse(current));
   }
 }

@@ -17,23 +17,23 @@ import java.util.Map;
  */
 record PodGroups(List<Pod> ready, List<Pod> unready, List<Pod> missing) {
   /** kube-controller-manager's --horizontal-pod-autoscaler-cpu-initialization-period. */
-  private static final Duration STARTING_MAX = Duration.ofMinutes(5);
+  private static final Duration CPU_INITIALIZATION_PERIOD = Duration.ofMinutes(5);
 
   /** kube-controller-manager's --horizontal-pod-autoscaler-initial-readiness-delay. */
-  private static final Duration FIRST_READY_MAX = Duration.ofSeconds(30);
+  private static final Duration INITIAL_READINESS_DELAY = Duration.ofSeconds(30);
 
-  static PodGroups of(List<Pod> pods, Map<String, Measured> measured, String resource, Instant now) {
+  static PodGroups of(List<Pod> pods, Map<String, UsageSample> measured, String resource, Instant now) {
     var groups = new PodGroups(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     for (var pod : pods) {
       if (pod.isDeleting() || pod.status().phase() == PodPhase.FAILED) {
         continue;
       }
-      var use = measured.get(pod.name());
+      var usage = measured.get(pod.name());
       if (pod.status().phase() == PodPhase.PENDING) {
         groups.unready().add(pod);
-      } else if (use == null) {
+      } else if (usage == null) {
         groups.missing().add(pod);
-      } else if (resource.equals("cpu") && isStarting(pod, use, now)) {
+      } else if (resource.equals("cpu") && isStarting(pod, usage, now)) {
         groups.unready().add(pod);
       } else {
         groups.ready().add(pod);
@@ -42,7 +42,7 @@ record PodGroups(List<Pod> ready, List<Pod> unready, List<Pod> missing) {
     return groups;
   }
 
-  private static boolean isStarting(Pod pod, Measured use, Instant now) {
+  private static boolean isStarting(Pod pod, UsageSample usage, Instant now) {
     var condition = pod.status().condition("Ready");
     var started = pod.status().startTime();
     if (condition.isEmpty() || started.isEmpty()) {
@@ -50,8 +50,8 @@ record PodGroups(List<Pod> ready, List<Pod> unready, List<Pod> missing) {
     }
     boolean unready = condition.get().isFalse();
     var changed = condition.get().lastTransitionTime().orElse(Instant.EPOCH);
-    return started.get().plus(STARTING_MAX).isAfter(now)
-        ? unready || use.at().isBefore(changed.plus(use.window()))
-        : unready && started.get().plus(FIRST_READY_MAX).isAfter(changed);
+    return started.get().plus(CPU_INITIALIZATION_PERIOD).isAfter(now)
+        ? unready || usage.at().isBefore(changed.plus(usage.window()))
+        : unready && started.get().plus(INITIAL_READINESS_DELAY).isAfter(changed);
   }
 }

@@ -15,28 +15,28 @@ import java.util.function.IntBinaryOperator;
  */
 final class Recommendations {
   /** The upper bound of stabilization windows and policy periods. */
-  private static final Duration MEMORY = Duration.ofHours(1);
+  private static final Duration RETENTION = Duration.ofHours(1);
 
   private final Map<ObjectKey, History> byKey = new ConcurrentHashMap<>();
 
-  private record History(Deque<Note> requested, Deque<Note> changes) {}
+  private record History(Deque<TimedValue> requested, Deque<TimedValue> changes) {}
 
-  private record Note(int number, Instant at) {}
+  private record TimedValue(int number, Instant at) {}
 
-  private History of(ObjectKey key, Instant now) {
+  private History historyOf(ObjectKey key, Instant now) {
     var history = byKey.computeIfAbsent(key, _ -> new History(new ArrayDeque<>(), new ArrayDeque<>()));
-    history.requested().removeIf(each -> each.at().isBefore(now.minus(MEMORY)));
-    history.changes().removeIf(each -> each.at().isBefore(now.minus(MEMORY)));
+    history.requested().removeIf(each -> each.at().isBefore(now.minus(RETENTION)));
+    history.changes().removeIf(each -> each.at().isBefore(now.minus(RETENTION)));
     return history;
   }
 
   /** Remembers a recommendation. A new history starts with {@code current}. */
-  void desired(ObjectKey key, int replicas, int current, Instant now) {
-    var requested = of(key, now).requested();
+  void recordRecommendation(ObjectKey key, int replicas, int current, Instant now) {
+    var requested = historyOf(key, now).requested();
     if (requested.isEmpty()) {
-      requested.add(new Note(current, now));
+      requested.add(new TimedValue(current, now));
     }
-    requested.add(new Note(replicas, now));
+    requested.add(new TimedValue(replicas, now));
   }
 
   /** Returns the highest recommendation within the window. */
@@ -49,19 +49,19 @@ final class Recommendations {
   }
 
   private int extreme(ObjectKey key, Duration window, Instant now, IntBinaryOperator choice) {
-    var requested = of(key, now).requested();
+    var requested = historyOf(key, now).requested();
     int last = requested.getLast().number();
-    return requested.stream().filter(each -> each.at().isAfter(now.minus(window))).mapToInt(Note::number)
+    return requested.stream().filter(each -> each.at().isAfter(now.minus(window))).mapToInt(TimedValue::number)
         .reduce(last, choice);
   }
 
   /** Remembers a scaling event. A negative difference means that replicas were removed. */
-  void change(ObjectKey key, int difference, Instant now) {
-    of(key, now).changes().add(new Note(difference, now));
+  void recordScaling(ObjectKey key, int difference, Instant now) {
+    historyOf(key, now).changes().add(new TimedValue(difference, now));
   }
 
   Behavior.RecentChanges recentChanges(ObjectKey key, Instant now) {
-    var changes = of(key, now).changes();
+    var changes = historyOf(key, now).changes();
     return new Behavior.RecentChanges() {
       @Override
       public int added(Duration period) {

@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 /** Reads the usage of pods from the resource metrics API. */
 final class ResourceMetrics {
   private static final ResourceType TYPE = new ResourceType("metrics.k8s.io", "v1beta1", "pods", "PodMetrics");
-  private static final Duration USUAL_WINDOW = Duration.ofMinutes(1);
+  private static final Duration DEFAULT_WINDOW = Duration.ofMinutes(1);
 
   private final ApiClient client;
 
@@ -32,11 +32,11 @@ final class ResourceMetrics {
    * @param container the container to measure; empty for the whole pod
    * @throws UsagePlan.Unknown if there are no measurements
    */
-  Map<String, Measured> of(String namespace, String selector, String resource, String container) {
-    var measured = new HashMap<String, Measured>();
+  Map<String, UsageSample> of(String namespace, String selector, String resource, String container) {
+    var measured = new HashMap<String, UsageSample>();
     for (var pod : list(namespace, selector, resource)) {
-      use(pod, resource, container).ifPresent(milli -> measured.put(pod.name(), new Measured(
-          milli, Measured.timeOf(pod), window(pod.window()))));
+      sumUsage(pod, resource, container).ifPresent(milli -> measured.put(pod.name(), new UsageSample(
+          milli, UsageSample.timeOf(pod), window(pod.window()))));
     }
     if (measured.isEmpty()) {
       throw unknown(resource, "no metrics returned from resource metrics API");
@@ -49,20 +49,20 @@ final class ResourceMetrics {
       return client.list(TYPE, new Selection(namespace, selector, "")).items().stream().map(PodMetrics::of).toList();
     } catch (Refusal refusal) {
       // client-go's message for a group that is not served.
-      var why = refusal.reason() == Reason.NOT_FOUND
+      var cause = refusal.reason() == Reason.NOT_FOUND
           ? "the server could not find the requested resource (get pods.metrics.k8s.io)" : refusal.text();
-      throw unknown(resource, "unable to fetch metrics from resource metrics API: " + why);
-    } catch (Unreachable silent) {
-      throw unknown(resource, "unable to fetch metrics from resource metrics API: " + silent.getMessage());
+      throw unknown(resource, "unable to fetch metrics from resource metrics API: " + cause);
+    } catch (Unreachable unreachable) {
+      throw unknown(resource, "unable to fetch metrics from resource metrics API: " + unreachable.getMessage());
     }
   }
 
-  private static UsagePlan.Unknown unknown(String resource, String why) {
-    return new UsagePlan.Unknown("unable to get metrics for resource " + resource + ": " + why);
+  private static UsagePlan.MetricUnavailable unknown(String resource, String cause) {
+    return new UsagePlan.MetricUnavailable("unable to get metrics for resource " + resource + ": " + cause);
   }
 
   /** Sums the usage. Empty if a container has no measurement, because a partial sum would mislead. */
-  private static OptionalLong use(PodMetrics pod, String resource, String container) {
+  private static OptionalLong sumUsage(PodMetrics pod, String resource, String container) {
     long sum = 0;
     var found = false;
     for (var each : pod.containers()) {
@@ -80,6 +80,6 @@ final class ResourceMetrics {
 
   /** Parses a Go duration such as {@code 1m0.5s}. */
   private static Duration window(String text) {
-    return GoDuration.find(text).orElse(USUAL_WINDOW);
+    return GoDuration.tryParse(text).orElse(DEFAULT_WINDOW);
   }
 }

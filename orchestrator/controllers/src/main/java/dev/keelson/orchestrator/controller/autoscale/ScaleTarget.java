@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.controller.autoscale;
 
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceType;
-import dev.keelson.orchestrator.client.discovery.ScaledKinds;
+import dev.keelson.orchestrator.client.discovery.ScaleClient;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.selector.LabelSelector;
@@ -18,18 +18,18 @@ record ScaleTarget(ResourceType type, ObjectKey key, Scale scale) {
    *
    * @throws Refusal if it does not exist
    */
-  static ScaleTarget read(ScaledKinds kinds, HorizontalPodAutoscaler autoscaler) {
+  static ScaleTarget read(ScaleClient kinds, HorizontalPodAutoscaler autoscaler) {
     var target = autoscaler.spec().scaleTargetRef();
     var type = kinds.type(target.apiVersion(), target.kind());
     var key = new ObjectKey(autoscaler.namespace(), target.name());
     return new ScaleTarget(type, key, kinds.read(type, key));
   }
 
-  int wanted() {
+  int specReplicas() {
     return scale.spec().replicas();
   }
 
-  int current() {
+  int statusReplicas() {
     return scale.status().replicas();
   }
 

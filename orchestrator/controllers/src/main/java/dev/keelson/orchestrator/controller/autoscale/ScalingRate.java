@@ -12,11 +12,11 @@ record ScalingRate(int replicas, Condition limited) {
   private static final String TYPE = "ScalingLimited";
 
   /** By default, one step may scale up to twice the current count, or to this many. */
-  private static final int FEW = 4;
+  private static final int SCALE_UP_LIMIT_MINIMUM = 4;
 
   /** Applies the default limits, for an autoscaler without {@code spec.behavior}. */
   static ScalingRate of(int wanted, int current, int least, int most) {
-    return of(wanted, new Limits(least, most, 0, Math.max(2 * current, FEW)));
+    return of(wanted, new Limits(least, most, 0, Math.max(2 * current, SCALE_UP_LIMIT_MINIMUM)));
   }
 
   /**

@@ -34,10 +34,10 @@ final class UsagePlan {
   record Proposal(int replicas, int percent, long averageMilli) {}
 
   /** No replica count can be computed from the metrics. */
-  static final class Unknown extends RuntimeException {
+  static final class MetricUnavailable extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    Unknown(String message) {
+    MetricUnavailable(String message) {
       super(message, null, false, false);
     }
   }
@@ -56,17 +56,17 @@ final class UsagePlan {
    * @param measured the usage by pod name
    * @throws Unknown if there are no usable measurements
    */
-  Proposal propose(int current, List<Pod> pods, Map<String, Measured> measured, Instant now) {
+  Proposal propose(int current, List<Pod> pods, Map<String, UsageSample> measured, Instant now) {
     if (pods.isEmpty()) {
-      throw new Unknown("no pods returned by selector while calculating replica count");
+      throw new MetricUnavailable("no pods returned by selector while calculating replica count");
     }
     var groups = PodGroups.of(pods, measured, resource, now);
     for (var pod : groups.ready()) {
       var name = pod.name();
-      Optional.ofNullable(measured.get(name)).ifPresent(use -> used.put(name, use.milli()));
+      Optional.ofNullable(measured.get(name)).ifPresent(sample -> used.put(name, sample.milli()));
     }
     if (used.isEmpty()) {
-      throw new Unknown("did not receive metrics for targeted pods (pods might be unready)");
+      throw new MetricUnavailable("did not receive metrics for targeted pods (pods might be unready)");
     }
     if (target instanceof Target.Utilization) {
       pods.forEach(pod -> requested.put(pod.name(), requested(pod)));
@@ -76,11 +76,11 @@ final class UsagePlan {
     var proposal = new Proposal(current, percent(), average);
     boolean starting = ratio > 1 && !groups.unready().isEmpty();
     if (!starting && groups.missing().isEmpty()) {
-      return tolerance.admits(ratio)
-          ? proposal : new Proposal(up(ratio * groups.ready().size()), percent(), average);
+      return tolerance.covers(ratio)
+          ? proposal : new Proposal(roundUp(ratio * groups.ready().size()), percent(), average);
     }
     if (ratio < 1) {
-      groups.missing().forEach(pod -> used.put(pod.name(), most(pod)));
+      groups.missing().forEach(pod -> used.put(pod.name(), assumedUsage(pod)));
     } else if (ratio > 1) {
       groups.missing().forEach(pod -> used.put(pod.name(), 0L));
     }
@@ -92,10 +92,10 @@ final class UsagePlan {
 
   /** Keeps the current count if the assumed usage reverses the direction or is within the tolerance. */
   private int conservative(int current, double before, double after) {
-    if (tolerance.admits(after) || (before < 1 && after > 1) || (before > 1 && after < 1)) {
+    if (tolerance.covers(after) || (before < 1 && after > 1) || (before > 1 && after < 1)) {
       return current;
     }
-    int replicas = up(after * used.size());
+    int replicas = roundUp(after * used.size());
     return (after < 1 && replicas > current) || (after > 1 && replicas < current) ? current : replicas;
   }
 
@@ -115,7 +115,7 @@ final class UsagePlan {
     return request == 0 ? 0 : (int) (sum(used) * 100 / request);
   }
 
-  private long most(Pod pod) {
+  private long assumedUsage(Pod pod) {
     return switch (target) {
       case Target.Utilization(var percent) -> requested.getOrDefault(pod.name(), 0L) * Math.max(100, percent) / 100;
       case Target.Average(var milli) -> milli;
@@ -123,17 +123,18 @@ final class UsagePlan {
   }
 
   private long requested(Pod pod) {
-    var ofPod = PodAmounts.requestsOf(pod.spec()).find(resource);
-    if (container.isEmpty() && ofPod.isPresent()) {
-      return ofPod.get().milliValue();
+    var podLevelRequest = PodAmounts.requestsOf(pod.spec()).find(resource);
+    if (container.isEmpty() && podLevelRequest.isPresent()) {
+      return podLevelRequest.get().milliValue();
     }
     long sum = 0;
-    for (var each : running(pod.spec())) {
+    for (var each : measuredContainers(pod.spec())) {
       var name = each.name();
       if (container.isEmpty() || container.equals(name)) {
         var request = each.resources().requests().get(resource);
         if (request == null) {
-          throw new Unknown("missing request for %s in container %s of Pod %s".formatted(resource, name, pod.name()));
+          throw new MetricUnavailable("missing request for %s in container %s of Pod %s".formatted(resource, name,
+              pod.name()));
         }
         sum += request.milliValue();
       }
@@ -142,7 +143,7 @@ final class UsagePlan {
   }
 
   /** Returns the containers whose usage is measured, including sidecars. */
-  private static List<Container> running(PodSpec spec) {
+  private static List<Container> measuredContainers(PodSpec spec) {
     return Stream.concat(spec.containers().stream(), spec.initContainers().stream().filter(Containers::isSidecar))
         .toList();
   }
@@ -151,7 +152,7 @@ final class UsagePlan {
     return amounts.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  private static int up(double replicas) {
+  private static int roundUp(double replicas) {
     return (int) Math.ceil(replicas);
   }
 }

@@ -17,16 +17,16 @@ record ValuePlan(long value, long target, Tolerance tolerance) {
     if (current == 0) {
       return (int) Math.ceil(ratio);
     }
-    return tolerance.admits(ratio) ? current : (int) Math.ceil(ratio * ready);
+    return tolerance.covers(ratio) ? current : (int) Math.ceil(ratio * ready);
   }
 
   /** Returns the replicas for a per-pod target (kubernetes' GetExternalPerPodMetricReplicas). */
-  int replicasForEach(int current) {
+  int replicasForPerPodTarget(int current) {
     double ratio = (double) value / ((double) target * current);
-    return tolerance.admits(ratio) ? current : (int) Math.ceil((double) value / target);
+    return tolerance.covers(ratio) ? current : (int) Math.ceil((double) value / target);
   }
 
-  long each(int current) {
+  long valuePerPod(int current) {
     return current == 0 ? value : Math.ceilDiv(value, current);
   }
 }

@@ -6,7 +6,7 @@
  * {@link dev.keelson.orchestrator.controller.autoscale.ValuePlan} from a value that they have in common, and
  * {@link dev.keelson.orchestrator.controller.autoscale.ScalingRate} limits the change. Everything runs on the
  * controller's workers. The only state is in {@link dev.keelson.orchestrator.controller.autoscale.Recommendations} and
- * {@link dev.keelson.orchestrator.controller.autoscale.Scales}.
+ * {@link dev.keelson.orchestrator.controller.autoscale.ScaleTargets}.
  *
  * <p>Must not know: how the usage is measured.
  */

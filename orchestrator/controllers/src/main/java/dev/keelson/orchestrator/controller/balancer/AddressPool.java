@@ -37,9 +37,9 @@ public final class AddressPool {
     for (var text : texts) {
       try {
         ranges.add(range(text.strip()));
-      } catch (IllegalArgumentException wrong) {
+      } catch (IllegalArgumentException invalid) {
         throw new IllegalArgumentException("\"" + text
-            + "\" is not a valid IP range, such as 10.0.0.200-10.0.0.250 or 10.0.1.0/28", wrong);
+            + "\" is not a valid IP range, such as 10.0.0.200-10.0.0.250 or 10.0.1.0/28", invalid);
       }
     }
     return new AddressPool(List.copyOf(ranges));
@@ -49,7 +49,7 @@ public final class AddressPool {
     int slash = text.indexOf('/');
     int dash = text.indexOf('-');
     if (slash >= 0) {
-      return block(IpNumber.of(text.substring(0, slash)), Integer.parseInt(text.substring(slash + 1)));
+      return cidrRange(IpNumber.of(text.substring(0, slash)), Integer.parseInt(text.substring(slash + 1)));
     }
     var first = IpNumber.of(dash < 0 ? text : text.substring(0, dash).strip());
     var last = IpNumber.of(dash < 0 ? text : text.substring(dash + 1).strip());
@@ -60,7 +60,7 @@ public final class AddressPool {
     return range;
   }
 
-  private static Range block(IpNumber address, int length) {
+  private static Range cidrRange(IpNumber address, int length) {
     var first = address.network(length);
     var size = BigInteger.ONE.shiftLeft(address.bits() - length);
     return new Range(first, new IpNumber(address.bits(), first.number().add(size).subtract(BigInteger.ONE)));
@@ -71,9 +71,9 @@ public final class AddressPool {
   }
 
   /** Returns the first address that is not in {@code taken}, whose entries are formatted by {@link IpNumber}. */
-  Optional<String> free(boolean six, Set<String> taken) {
+  Optional<String> firstFree(boolean ipv6, Set<String> taken) {
     for (var range : ranges) {
-      for (var next = range.first(); next.isSix() == six && range.contains(next); next = next.plus(1)) {
+      for (var next = range.first(); next.isV6() == ipv6 && range.contains(next); next = next.plus(1)) {
         if (!taken.contains(next.toString())) {
           return Optional.of(next.toString());
         }

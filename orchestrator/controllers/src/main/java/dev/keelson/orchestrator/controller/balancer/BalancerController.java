@@ -35,7 +35,7 @@ public final class BalancerController implements Controller {
   static final String ANNOUNCED = "keelson.dev/Announced";
 
   /** The retry interval after allocation fails, because only other services can free an address. */
-  private static final Duration UNTIL_OTHERS_LEAVE = Duration.ofSeconds(10);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
   private final ApiClient client;
   private final EventRecorder events;
@@ -44,7 +44,7 @@ public final class BalancerController implements Controller {
   private final AddressPool pool;
 
   /** The addresses allocated to each service, which the informer may not show yet. */
-  private final Map<ObjectKey, List<String>> given = new HashMap<>();
+  private final Map<ObjectKey, List<String>> allocated = new HashMap<>();
 
   /** @param pool the addresses to allocate; if empty, all services are left to another load balancer */
   public BalancerController(ControllerContext context, AddressPool pool) {
@@ -75,8 +75,8 @@ public final class BalancerController implements Controller {
   public Outcome reconcile(ObjectKey key) {
     var found = services.get(key);
     if (found.isEmpty() || !wantsAddress(found.get()) || pool.isEmpty()) {
-      given.remove(key);
-      found.filter(service -> service.status().isTrue(ANNOUNCED)).ifPresent(service -> write(service, List.of()));
+      allocated.remove(key);
+      found.filter(service -> service.status().isTrue(ANNOUNCED)).ifPresent(service -> writeStatus(service, List.of()));
       return Outcome.SETTLED;
     }
     var service = found.get();
@@ -89,13 +89,13 @@ public final class BalancerController implements Controller {
       events.record(service, EventType.WARNING, "AllocationFailed",
           "Failed to allocate IP for \"%s\": no available IPs".formatted(key));
       if (!present.isEmpty()) {
-        write(service, List.of());
+        writeStatus(service, List.of());
       }
-      return Outcome.checkAgainAfter(UNTIL_OTHERS_LEAVE);
+      return Outcome.checkAgainAfter(RETRY_DELAY);
     }
-    given.put(key, wanted);
+    allocated.put(key, wanted);
     if (!wanted.equals(present)) {
-      write(service, wanted);
+      writeStatus(service, wanted);
       events.record(service, EventType.NORMAL, "IPAllocated", "Assigned IP " + String.join(", ", wanted));
     }
     return Outcome.SETTLED;
@@ -116,7 +116,7 @@ public final class BalancerController implements Controller {
     var taken = new HashSet<String>();
     services.all().stream().filter(service -> !ObjectKey.of(service).equals(key))
         .forEach(service -> taken.addAll(addresses(service)));
-    given.forEach((owner, addresses) -> {
+    allocated.forEach((owner, addresses) -> {
       if (!owner.equals(key)) {
         taken.addAll(addresses);
       }
@@ -127,23 +127,23 @@ public final class BalancerController implements Controller {
   /** Chooses an address per IP family: the requested one, else the current one, else a free one. */
   private List<String> choose(Service service, List<String> present, Set<String> taken) {
     var families = service.spec().ipFamilies();
-    var known = families.isEmpty() ? List.of(IPFamily.IPV4) : families;
-    Predicate<String> possible = address ->
-        known.contains(family(address)) && pool.contains(address) && !taken.contains(address);
-    var asked = IpSyntax.parse(service.spec().loadBalancerIP()).map(IpSyntax::text);
-    if (asked.filter(possible.negate()).isPresent()) {
+    var wantedFamilies = families.isEmpty() ? List.of(IPFamily.IPV4) : families;
+    Predicate<String> isUsable = address ->
+        wantedFamilies.contains(family(address)) && pool.contains(address) && !taken.contains(address);
+    var requested = IpSyntax.parse(service.spec().loadBalancerIP()).map(IpSyntax::text);
+    if (requested.filter(isUsable.negate()).isPresent()) {
       return List.of();
     }
-    return known.stream().flatMap(family -> Stream.concat(asked.stream(), present.stream()).filter(possible)
-        .filter(address -> family(address) == family).findFirst()
-        .or(() -> pool.free(family == IPFamily.IPV6, taken)).stream()).toList();
+    return wantedFamilies.stream().flatMap(family -> Stream.concat(requested.stream(), present.stream())
+        .filter(isUsable).filter(address -> family(address) == family).findFirst()
+        .or(() -> pool.firstFree(family == IPFamily.IPV6, taken)).stream()).toList();
   }
 
   private static IPFamily family(String address) {
     return IpSyntax.isV6(address) ? IPFamily.IPV6 : IPFamily.IPV4;
   }
 
-  private void write(Service service, List<String> addresses) {
+  private void writeStatus(Service service, List<String> addresses) {
     var status = ServiceStatus.empty().setConditions(service.status().copy().conditions());
     var ingress = status.editLoadBalancer().editIngress();
     addresses.forEach(address -> ingress.add(LoadBalancerIngress.empty().setIp(address)));

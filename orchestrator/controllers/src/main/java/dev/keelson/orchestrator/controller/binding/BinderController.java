@@ -73,8 +73,8 @@ public final class BinderController implements Controller {
         PersistentVolumes.isFree(volume) ? unbound() : Stream.of(PersistentVolumes.claim(volume))));
     sources.on(StorageClass.TYPE, _ -> unbound());
     sources.on(Node.TYPE, (before, after) -> {
-      if (after.isEmpty() || LocalStorage.room(after.get()) < before.map(LocalStorage::room).orElse(0L)) {
-        before.map(Node::name).ifPresent(node -> waitingFor(node).forEach(sources::wake));
+      if (after.isEmpty() || LocalStorage.freeBytes(after.get()) < before.map(LocalStorage::freeBytes).orElse(0L)) {
+        before.map(Node::name).ifPresent(node -> waitingFor(node).forEach(sources::enqueue));
       }
     });
   }
@@ -94,16 +94,16 @@ public final class BinderController implements Controller {
   public Outcome reconcile(ObjectKey key) {
     if (key.namespace().isEmpty()) {
       return volumes.get(key)
-          .map(volume -> volume(migrated(PersistentVolume.TYPE, volume, VolumeAnnotations.PROVISIONED_BY)))
+          .map(volume -> syncVolume(markMigrated(PersistentVolume.TYPE, volume, VolumeAnnotations.PROVISIONED_BY)))
           .orElse(Outcome.SETTLED);
     }
     return claims.get(key)
-        .map(claim -> claim(migrated(PersistentVolumeClaim.TYPE, claim, VolumeAnnotations.PROVISIONER)))
+        .map(claim -> syncClaim(markMigrated(PersistentVolumeClaim.TYPE, claim, VolumeAnnotations.PROVISIONER)))
         .orElse(Outcome.SETTLED);
   }
 
   /** Adds the migrated-to annotation, without which a CSI driver ignores the objects of the plugin it replaces. */
-  private <T extends ApiObject> T migrated(ObjectType<T> type, T object, String provisionerAnnotation) {
+  private <T extends ApiObject> T markMigrated(ObjectType<T> type, T object, String provisionerAnnotation) {
     var driver = AzureVolumes.driverReplacing(object.annotation(provisionerAnnotation));
     if (driver.isEmpty() || driver.get().equals(object.annotation(VolumeAnnotations.MIGRATED_TO))) {
       return object;
@@ -113,11 +113,11 @@ public final class BinderController implements Controller {
     return client.update(type, changed);
   }
 
-  private Outcome claim(PersistentVolumeClaim claim) {
+  private Outcome syncClaim(PersistentVolumeClaim claim) {
     var step = ClaimPlan.of(claim, volumes.all(), classes.get(ObjectKey.of(VolumeClaims.storageClass(claim))));
-    if (step instanceof ClaimStep.Lose) {
+    if (step instanceof ClaimStep.MarkLost) {
       // The informer may have received the claim before its volume.
-      step = ClaimPlan.of(claim, newest(claim.spec().volumeName()), Optional.empty());
+      step = ClaimPlan.of(claim, readVolume(claim.spec().volumeName()), Optional.empty());
     }
     if (step instanceof ClaimStep.Report && assignDefaultClass(claim)) {
       return Outcome.SETTLED;
@@ -125,16 +125,16 @@ public final class BinderController implements Controller {
     switch (step) {
       case ClaimStep.Bind(var volume) -> {
         bindingWriter.bind(volume, claim);
-        reportFixedAttributes(claim, volume);
+        warnOfIneffectiveClass(claim, volume);
         return Outcome.SETTLED;
       }
-      case ClaimStep.Lose(var reason, var message) -> lose(claim, reason, message);
-      case ClaimStep.Wait _ -> bindingWriter.phase(claim, PersistentVolumeClaimPhase.PENDING, _ -> { });
+      case ClaimStep.MarkLost(var reason, var message) -> markLost(claim, reason, message);
+      case ClaimStep.Wait _ -> bindingWriter.updatePhase(claim, PersistentVolumeClaimPhase.PENDING, _ -> { });
       case ClaimStep.Report(var type, var reason, var message) -> {
-        bindingWriter.phase(claim, PersistentVolumeClaimPhase.PENDING, _ -> { });
+        bindingWriter.updatePhase(claim, PersistentVolumeClaimPhase.PENDING, _ -> { });
         events.record(claim, type, reason, message);
       }
-      case ClaimStep.Provision(var provisioner) -> ask(claim, provisioner);
+      case ClaimStep.Provision(var provisioner) -> requestProvisioning(claim, provisioner);
     }
     return Outcome.checkAgainAfter(RECHECK);
   }
@@ -152,8 +152,8 @@ public final class BinderController implements Controller {
   }
 
   /** Warns about an attributes class on a non-CSI volume, because only a CSI resizer could apply it. */
-  private void reportFixedAttributes(PersistentVolumeClaim claim, PersistentVolume volume) {
-    var wanted = AttributesClasses.wanted(claim);
+  private void warnOfIneffectiveClass(PersistentVolumeClaim claim, PersistentVolume volume) {
+    var wanted = AttributesClasses.inSpec(claim);
     if (!wanted.isEmpty() && !volume.spec().hasCsi()) {
       events.record(claim, EventType.WARNING, "VolumeModifyFailed", "VolumeAttributesClass \"" + wanted
           + "\" has no effect: volume " + volume.name() + " has no CSI driver that could apply it; remove"
@@ -161,38 +161,38 @@ public final class BinderController implements Controller {
     }
   }
 
-  private Collection<PersistentVolume> newest(String volume) {
+  private Collection<PersistentVolume> readVolume(String volume) {
     return volume.isEmpty() ? List.of() : find(PersistentVolume.TYPE, ObjectKey.of(volume)).stream().toList();
   }
 
-  private void lose(PersistentVolumeClaim claim, String reason, String message) {
+  private void markLost(PersistentVolumeClaim claim, String reason, String message) {
     if (claim.status().phase() != PersistentVolumeClaimPhase.LOST) {
-      bindingWriter.phase(claim, PersistentVolumeClaimPhase.LOST,
+      bindingWriter.updatePhase(claim, PersistentVolumeClaimPhase.LOST,
           status -> status.removeAccessModes().removeCapacity());
       events.record(claim, EventType.WARNING, reason, message);
     }
   }
 
-  private void ask(PersistentVolumeClaim claim, String provisioner) {
+  private void requestProvisioning(PersistentVolumeClaim claim, String provisioner) {
     if (deletedNodes.reschedule(claim, provisioner) || fullNodes.reschedule(claim)) {
       return;
     }
-    var asked = claim.copy();
-    VolumeAnnotations.put(asked, VolumeAnnotations.OLD_PROVISIONER, provisioner);
-    VolumeAnnotations.put(asked, VolumeAnnotations.PROVISIONER, provisioner);
-    if (!asked.equals(claim)) {
+    var annotated = claim.copy();
+    VolumeAnnotations.put(annotated, VolumeAnnotations.OLD_PROVISIONER, provisioner);
+    VolumeAnnotations.put(annotated, VolumeAnnotations.PROVISIONER, provisioner);
+    if (!annotated.equals(claim)) {
       // The update enqueues the claim again.
-      client.update(PersistentVolumeClaim.TYPE, asked);
+      client.update(PersistentVolumeClaim.TYPE, annotated);
       return;
     }
-    bindingWriter.phase(claim, PersistentVolumeClaimPhase.PENDING, _ -> { });
+    bindingWriter.updatePhase(claim, PersistentVolumeClaimPhase.PENDING, _ -> { });
     events.record(claim, EventType.NORMAL, "ExternalProvisioning",
         "Waiting for a volume to be created either by the external provisioner '" + provisioner
             + "' or manually by the system administrator. If volume creation is delayed, please verify that the "
             + "provisioner is running and correctly registered.");
   }
 
-  private Outcome volume(PersistentVolume volume) {
+  private Outcome syncVolume(PersistentVolume volume) {
     var key = PersistentVolumes.claim(volume);
     var step = VolumePlan.of(volume, claims.get(key));
     if (!(step instanceof VolumeStep.Phase(var phase)) || phase == PersistentVolumePhase.RELEASED) {
@@ -200,20 +200,20 @@ public final class BinderController implements Controller {
     }
     switch (step) {
       case VolumeStep.Phase(var phase) -> {
-        bindingWriter.phase(volume, phase, "");
+        bindingWriter.updatePhase(volume, phase, "");
         if (phase == PersistentVolumePhase.RELEASED) {
           deletedNodes.deleteIfAbandoned(volume);
         }
       }
-      case VolumeStep.Free _ -> bindingWriter.unbind(volume);
+      case VolumeStep.Unbind _ -> bindingWriter.unbind(volume);
       case VolumeStep.Fail(var reason, var message) -> {
         if (volume.status().phase() != PersistentVolumePhase.FAILED) {
-          bindingWriter.phase(volume, PersistentVolumePhase.FAILED, message);
+          bindingWriter.updatePhase(volume, PersistentVolumePhase.FAILED, message);
           events.record(volume, EventType.WARNING, reason, message);
         }
       }
       // Changes of the volume also enqueue its claim; the claim continues when both are in the cache.
-      case VolumeStep.WakeClaim _ -> { }
+      case VolumeStep.AwaitClaim _ -> { }
     }
     return Outcome.SETTLED;
   }

@@ -23,25 +23,25 @@ final class BindingWriter {
   }
 
   void bind(PersistentVolume volume, PersistentVolumeClaim claim) {
-    var held = hold(volume, claim);
-    phase(held, PersistentVolumePhase.BOUND, "");
-    bindClaim(claim, held);
+    var reserved = reserve(volume, claim);
+    updatePhase(reserved, PersistentVolumePhase.BOUND, "");
+    bindClaim(claim, reserved);
   }
 
   /** Sets the volume's claimRef, after which no other claim can bind it. */
-  private PersistentVolume hold(PersistentVolume volume, PersistentVolumeClaim claim) {
-    var known = volume.spec().claimRef();
-    if (known.uid().equals(claim.uid())) {
+  private PersistentVolume reserve(PersistentVolume volume, PersistentVolumeClaim claim) {
+    var claimRef = volume.spec().claimRef();
+    if (claimRef.uid().equals(claim.uid())) {
       return volume;
     }
-    var held = volume.copy();
-    if (!known.isPresent()) {
-      VolumeAnnotations.put(held, VolumeAnnotations.BOUND_BY_CONTROLLER, "yes");
+    var reserved = volume.copy();
+    if (!claimRef.isPresent()) {
+      VolumeAnnotations.put(reserved, VolumeAnnotations.BOUND_BY_CONTROLLER, "yes");
     }
-    held.editSpec().setClaimRef(ObjectReference.empty().setKind("PersistentVolumeClaim")
+    reserved.editSpec().setClaimRef(ObjectReference.empty().setKind("PersistentVolumeClaim")
         .setNamespace(claim.namespace()).setName(claim.name()).setUid(claim.uid())
         .setApiVersion("v1").setResourceVersion(claim.metadata().resourceVersion()));
-    return client.update(PersistentVolume.TYPE, held);
+    return client.update(PersistentVolume.TYPE, reserved);
   }
 
   /** Makes the volume available again. A claimRef that a user set keeps its name and loses only the UID. */
@@ -53,10 +53,10 @@ final class BindingWriter {
     } else {
       free.editSpec().removeClaimRef();
     }
-    phase(client.update(PersistentVolume.TYPE, free), PersistentVolumePhase.AVAILABLE, "");
+    updatePhase(client.update(PersistentVolume.TYPE, free), PersistentVolumePhase.AVAILABLE, "");
   }
 
-  void phase(PersistentVolume volume, PersistentVolumePhase phase, String message) {
+  void updatePhase(PersistentVolume volume, PersistentVolumePhase phase, String message) {
     var changed = volume.copy();
     changed.editStatus().setPhase(phase).setMessage(message).omitEmpty();
     if (!changed.equals(volume)) {
@@ -72,18 +72,18 @@ final class BindingWriter {
       VolumeAnnotations.put(updated, VolumeAnnotations.BOUND_BY_CONTROLLER, "yes");
     }
     VolumeAnnotations.put(updated, VolumeAnnotations.BIND_COMPLETED, "yes");
-    bound(updated.equals(claim) ? claim : client.update(PersistentVolumeClaim.TYPE, updated), volume);
+    markBound(updated.equals(claim) ? claim : client.update(PersistentVolumeClaim.TYPE, updated), volume);
   }
 
   /** Capacity and attributes class are only written once; the driver's resizer updates them later. */
-  private void bound(PersistentVolumeClaim claim, PersistentVolume volume) {
+  private void markBound(PersistentVolumeClaim claim, PersistentVolume volume) {
     if (claim.status().phase() != PersistentVolumeClaimPhase.BOUND) {
-      phase(claim, PersistentVolumeClaimPhase.BOUND, status -> {
+      updatePhase(claim, PersistentVolumeClaimPhase.BOUND, status -> {
         status.setAccessModes(volume.spec().accessModes());
         status.setCapacity(volume.spec().capacity());
         fileSystemSize(volume).ifPresent(size -> status.editCapacity().texts().put("storage", size));
-        if (!AttributesClasses.wanted(volume).isEmpty()) {
-          status.setCurrentVolumeAttributesClassName(AttributesClasses.wanted(volume));
+        if (!AttributesClasses.inSpec(volume).isEmpty()) {
+          status.setCurrentVolumeAttributesClassName(AttributesClasses.inSpec(volume));
         }
       });
     }
@@ -99,10 +99,10 @@ final class BindingWriter {
     }
   }
 
-  void phase(PersistentVolumeClaim claim, PersistentVolumeClaimPhase phase,
-      Consumer<PersistentVolumeClaimStatus> more) {
+  void updatePhase(PersistentVolumeClaim claim, PersistentVolumeClaimPhase phase,
+      Consumer<PersistentVolumeClaimStatus> statusEdit) {
     var changed = claim.copy();
-    more.accept(changed.editStatus().setPhase(phase));
+    statusEdit.accept(changed.editStatus().setPhase(phase));
     if (!changed.equals(claim)) {
       client.updateStatus(PersistentVolumeClaim.TYPE, changed);
     }

@@ -30,31 +30,32 @@ final class ClaimPlan {
       Optional<StorageClass> storageClass) {
     var plan = new ClaimPlan(claim, volumes, storageClass);
     if (VolumeClaims.isBound(claim)) {
-      return plan.bound();
+      return plan.planBound();
     }
-    return claim.spec().volumeName().isEmpty() ? plan.any() : plan.named();
+    return claim.spec().volumeName().isEmpty() ? plan.planAnyVolume() : plan.planNamedVolume();
   }
 
   private Optional<PersistentVolume> volume() {
     return volumes.stream().filter(volume -> volume.name().equals(claim.spec().volumeName())).findFirst();
   }
 
-  private ClaimStep bound() {
+  private ClaimStep planBound() {
     if (claim.spec().volumeName().isEmpty()) {
-      return new ClaimStep.Lose(
+      return new ClaimStep.MarkLost(
           "ClaimLost", "Bound claim has lost reference to PersistentVolume. Data on the volume is lost!");
     }
     var volume = volume();
     if (volume.isEmpty()) {
-      return new ClaimStep.Lose("ClaimLost", "Bound claim has lost its PersistentVolume. Data on the volume is lost!");
+      return new ClaimStep.MarkLost("ClaimLost",
+          "Bound claim has lost its PersistentVolume. Data on the volume is lost!");
     }
     return PersistentVolumes.isFree(volume.get()) || PersistentVolumes.isFor(volume.get(), claim)
         ? new ClaimStep.Bind(volume.get())
-        : new ClaimStep.Lose(
+        : new ClaimStep.MarkLost(
             "ClaimMisbound", "Two claims are bound to the same volume, this one is bound incorrectly");
   }
 
-  private ClaimStep named() {
+  private ClaimStep planNamedVolume() {
     var volume = volume();
     if (volume.isEmpty()) {
       return new ClaimStep.Wait();
@@ -71,10 +72,10 @@ final class ClaimPlan {
         "VolumeMismatch", "Cannot bind to requested volume \"" + claim.spec().volumeName() + "\": " + mismatch);
   }
 
-  private ClaimStep any() {
-    var setAside = VolumeMatch.setAside(claim, volumes);
-    if (setAside.isPresent()) {
-      return new ClaimStep.Bind(setAside.get());
+  private ClaimStep planAnyVolume() {
+    var preBound = VolumeMatch.findReserved(claim, volumes);
+    if (preBound.isPresent()) {
+      return new ClaimStep.Bind(preBound.get());
     }
     boolean waitsForPod = storageClass
         .filter(each -> each.volumeBindingMode() == VolumeBindingMode.WAIT_FOR_FIRST_CONSUMER).isPresent();
@@ -85,7 +86,7 @@ final class ClaimPlan {
               "waiting for first consumer to be created before binding")
           : provision();
     }
-    return VolumeMatch.free(claim, volumes).stream().findFirst()
+    return VolumeMatch.findAvailable(claim, volumes).stream().findFirst()
         .map(volume -> (ClaimStep) new ClaimStep.Bind(volume)).orElseGet(this::provision);
   }
 
@@ -105,7 +106,7 @@ final class ClaimPlan {
         ? failed("no volume plugin matched name: " + provisioner) : new ClaimStep.Provision(provisioner);
   }
 
-  private static ClaimStep failed(String why) {
-    return new ClaimStep.Report(EventType.WARNING, "ProvisioningFailed", why);
+  private static ClaimStep failed(String cause) {
+    return new ClaimStep.Report(EventType.WARNING, "ProvisioningFailed", cause);
   }
 }

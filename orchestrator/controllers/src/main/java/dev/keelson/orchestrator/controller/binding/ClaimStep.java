@@ -17,5 +17,5 @@ sealed interface ClaimStep {
   /** A provisioner creates its volume. */
   record Provision(String provisioner) implements ClaimStep {}
 
-  record Lose(String reason, String message) implements ClaimStep {}
+  record MarkLost(String reason, String message) implements ClaimStep {}
 }

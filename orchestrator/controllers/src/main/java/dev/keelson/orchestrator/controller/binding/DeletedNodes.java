@@ -19,8 +19,8 @@ record DeletedNodes(ApiClient client, Lister<Node> nodes, EventRecorder events) 
   /** Deletes a released volume that no agent is left to delete. Its data stays on the node's disk. */
   void deleteIfAbandoned(PersistentVolume volume) {
     var node = PersistentVolumes.nodeToDeleteIt(volume);
-    if (node.isPresent() && !volume.isDeleting() && isDeleted(node.get()) && client.deleteIfThere(
-        PersistentVolume.TYPE, ObjectKey.of(volume), Deletion.usual().ifUid(volume.uid()))) {
+    if (node.isPresent() && !volume.isDeleting() && isDeleted(node.get()) && client.deleteIfExists(
+        PersistentVolume.TYPE, ObjectKey.of(volume), Deletion.defaults().ifUid(volume.uid()))) {
       events.record(volume, EventType.WARNING, "VolumeNodeDeleted", "Deleted the volume, because node \"" + node.get()
           + "\" no longer exists. Its data may still be there in " + volume.spec().local().path());
     }

@@ -26,7 +26,7 @@ record FullNodes(ApiClient client, Lister<Node> nodes, Lister<StorageClass> clas
     var name = VolumeClaims.selectedNode(claim);
     long needed = LocalStorage.allocation(VolumeClaims.requested(claim).value());
     // The claim's own volume may have taken the room, and not be in the cache yet.
-    if (nodes.get(ObjectKey.of(name)).filter(node -> LocalStorage.room(node) < needed).isEmpty()
+    if (nodes.get(ObjectKey.of(name)).filter(node -> LocalStorage.freeBytes(node) < needed).isEmpty()
         || client.find(PersistentVolume.TYPE, ObjectKey.of("pvc-" + claim.uid())).isPresent()) {
       return false;
     }

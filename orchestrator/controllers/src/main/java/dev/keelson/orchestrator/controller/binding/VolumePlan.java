@@ -21,14 +21,14 @@ final class VolumePlan {
     if (claim.isEmpty()) {
       return released(volume);
     }
-    var held = claim.get().spec().volumeName();
-    if (held.isEmpty()) {
-      return new VolumeStep.WakeClaim();
+    var boundVolumeName = claim.get().spec().volumeName();
+    if (boundVolumeName.isEmpty()) {
+      return new VolumeStep.AwaitClaim();
     }
-    if (held.equals(volume.name())) {
+    if (boundVolumeName.equals(volume.name())) {
       return new VolumeStep.Phase(PersistentVolumePhase.BOUND);
     }
-    return isProvisioned(volume) ? released(volume) : new VolumeStep.Free();
+    return isProvisioned(volume) ? released(volume) : new VolumeStep.Unbind();
   }
 
   private static boolean isProvisioned(PersistentVolume volume) {

@@ -8,10 +8,10 @@ sealed interface VolumeStep {
   record Phase(PersistentVolumePhase phase) implements VolumeStep {}
 
   /** Does nothing: the reconciliation of the claim completes the binding. */
-  record WakeClaim() implements VolumeStep {}
+  record AwaitClaim() implements VolumeStep {}
 
   /** Unbinds the volume, because its claim is bound to another. */
-  record Free() implements VolumeStep {}
+  record Unbind() implements VolumeStep {}
 
   /** The claim was deleted, and the reclaim policy cannot be carried out. */
   record Fail(String reason, String message) implements VolumeStep {}

@@ -29,7 +29,7 @@ record BootstrapToken(Secret secret) {
   private String data(String name) {
     try {
       return new String(secret.data().getOrZero(name), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException garbled) {
+    } catch (IllegalArgumentException invalidBase64) {
       return "";
     }
   }
@@ -43,7 +43,7 @@ record BootstrapToken(Secret secret) {
   }
 
   /** Returns the expiration; empty for never. For safety, an unparsable time counts as expired. */
-  Optional<Instant> end() {
+  Optional<Instant> expiration() {
     var text = data("expiration");
     try {
       return text.isEmpty() ? Optional.empty() : Optional.of(Times.parse(text));
@@ -53,8 +53,8 @@ record BootstrapToken(Secret secret) {
   }
 
   /** Whether the ConfigMap {@code cluster-info} is to be signed with it now. */
-  boolean signs(Instant now) {
+  boolean canSign(Instant now) {
     return data("usage-bootstrap-signing").equals("true") && !id().isEmpty() && !key().isEmpty()
-        && secret.name().equals(NAME_PREFIX + id()) && end().map(now::isBefore).orElse(true);
+        && secret.name().equals(NAME_PREFIX + id()) && expiration().map(now::isBefore).orElse(true);
   }
 }

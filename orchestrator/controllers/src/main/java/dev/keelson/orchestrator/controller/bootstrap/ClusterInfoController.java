@@ -57,7 +57,7 @@ public final class ClusterInfoController implements Controller {
     data.keySet().removeIf(name -> name.startsWith(SIGNATURE));
     var content = data.getOrZero(CONTENT);
     var now = clock.instant();
-    BootstrapToken.all(secrets).filter(token -> token.signs(now))
+    BootstrapToken.all(secrets).filter(token -> token.canSign(now))
         .forEach(token -> data.put(SIGNATURE + token.id(), DetachedSignature.of(content, token.id(), token.key())));
     if (!signed.equals(map)) {
       client.update(ConfigMap.TYPE, signed);

@@ -32,22 +32,22 @@ public final class TokenCleanerController implements Controller {
   @Override
   public void watch(Sources sources) {
     sources.on(Secret.TYPE, (_, after) ->
-        after.filter(secret -> BootstrapToken.of(secret).isPresent()).map(ObjectKey::of).ifPresent(sources::wake));
+        after.filter(secret -> BootstrapToken.of(secret).isPresent()).map(ObjectKey::of).ifPresent(sources::enqueue));
   }
 
   @Override
   public Outcome reconcile(ObjectKey key) {
     var secret = secrets.get(key);
-    var end = secret.flatMap(BootstrapToken::of).flatMap(BootstrapToken::end);
-    if (secret.isEmpty() || end.isEmpty()) {
+    var expiry = secret.flatMap(BootstrapToken::of).flatMap(BootstrapToken::expiration);
+    if (secret.isEmpty() || expiry.isEmpty()) {
       return Outcome.SETTLED;
     }
-    var left = Duration.between(clock.instant(), end.get());
+    var left = Duration.between(clock.instant(), expiry.get());
     if (left.isPositive()) {
       return Outcome.checkAgainAfter(left);
     }
     // The precondition protects a token whose expiration was extended since it was cached.
-    client.delete(Secret.TYPE, key, Deletion.usual().ifUid(secret.get().uid())
+    client.delete(Secret.TYPE, key, Deletion.defaults().ifUid(secret.get().uid())
         .ifVersion(secret.get().metadata().resourceVersion()));
     return Outcome.SETTLED;
   }

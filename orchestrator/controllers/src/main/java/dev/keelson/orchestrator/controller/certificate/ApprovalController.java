@@ -67,13 +67,13 @@ public final class ApprovalController implements Controller {
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    return requests.get(key).map(Request::new).map(request -> {
+    return requests.get(key).map(Csr::new).map(request -> {
       if (!request.certificate().isEmpty() || request.isApproved() || request.isDenied()) {
         return Outcome.SETTLED;
       }
-      if (fits(request, Signer.KUBE_APISERVER_CLIENT_KUBELET)) {
-        review(request);
-      } else if (fits(request, Signer.KUBELET_SERVING) && request.parsed().commonName().equals(request.user())) {
+      if (isValidFor(request, Signer.KUBE_APISERVER_CLIENT_KUBELET)) {
+        reviewClient(request);
+      } else if (isValidFor(request, Signer.KUBELET_SERVING) && request.parsed().commonName().equals(request.user())) {
         return reviewServing(request);
       }
       return Outcome.SETTLED;
@@ -81,10 +81,10 @@ public final class ApprovalController implements Controller {
   }
 
   /** Approves a serving certificate, or leaves the request pending for an administrator if it breaks the rules. */
-  private Outcome reviewServing(Request request) {
+  private Outcome reviewServing(Csr request) {
     var node = request.user().substring(Names.NODE_PREFIX.length());
-    var objection = ServingRules.objection(node, request.parsed().names(), nodes, apiAddresses());
-    if (objection.isEmpty()) {
+    var rejection = ServingRules.rejectionReason(node, request.parsed().names(), nodes, apiAddresses());
+    if (rejection.isEmpty()) {
       approve(request, "Auto approving kubelet serving certificate for the node's own name and addresses.");
       return Outcome.SETTLED;
     }
@@ -95,7 +95,7 @@ public final class ApprovalController implements Controller {
     }
     if (age.compareTo(RECHECK) < 0) {
       LOG.warn("The serving certificate request {} of node {} needs manual approval: {}", request.object().name(),
-          node, objection.get());
+          node, rejection.get());
     }
     return Outcome.checkAgainAfter(RECHECK);
   }
@@ -117,16 +117,16 @@ public final class ApprovalController implements Controller {
     }
   }
 
-  private static boolean fits(Request request, Signer wanted) {
+  private static boolean isValidFor(Csr request, Signer wanted) {
     try {
       return request.signer().filter(signer -> signer == wanted)
-          .filter(signer -> signer.objection(request.parsed(), request.usages()).isEmpty()).isPresent();
+          .filter(signer -> signer.rejectionReason(request.parsed(), request.usages()).isEmpty()).isPresent();
     } catch (IllegalArgumentException unreadable) {
       return false;
     }
   }
 
-  private void review(Request request) {
+  private void reviewClient(Csr request) {
     SigningRequest parsed = request.parsed();
     if (parsed.commonName().equals(request.user()) && isAllowed(request, "selfnodeclient")) {
       approve(request, "Auto approving self kubelet client certificate after SubjectAccessReview.");
@@ -151,7 +151,7 @@ public final class ApprovalController implements Controller {
         .filter(object -> !RestoreNotice.isUnclaimed(object) && object.status().isTrue("Ready")).isPresent();
   }
 
-  private boolean isAllowed(Request request, String subresource) {
+  private boolean isAllowed(Csr request, String subresource) {
     var review = SubjectAccessReview.empty();
     var from = request.object().spec();
     var spec = review.editSpec().setUser(from.username());
@@ -164,11 +164,11 @@ public final class ApprovalController implements Controller {
     return client.create(SubjectAccessReview.TYPE, "", review).status().allowed();
   }
 
-  private void approve(Request request, String message) {
+  private void approve(Csr request, String message) {
     decide(request, new Condition("Approved", "True", "AutoApproved", message));
   }
 
-  private void decide(Request request, Condition decision) {
+  private void decide(Csr request, Condition decision) {
     var decided = request.object().copy();
     var now = clock.instant();
     Conditions.put(decided.editStatus(), decision, now).setLastUpdateTime(now);

@@ -26,7 +26,7 @@ final class ServingRules {
    *
    * @param apiAddresses the addresses of the Service {@code kubernetes}, and the virtual address of the API servers
    */
-  static Optional<String> objection(String node, ServingNames names, Lister<Node> nodes,
+  static Optional<String> rejectionReason(String node, ServingNames names, Lister<Node> nodes,
       Collection<InetAddress> apiAddresses) {
     var own = nodes.get(ObjectKey.of(node));
     if (own.isEmpty()) {

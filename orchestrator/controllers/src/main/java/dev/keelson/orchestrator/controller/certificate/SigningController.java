@@ -28,17 +28,17 @@ public final class SigningController implements Controller {
   private final InstantSource clock;
   private final Lister<CertificateSigningRequest> requests;
   private final Issuer issuer;
-  private final Supplier<Identity> authority;
+  private final Supplier<Identity> caSupplier;
   private final Duration lifetimeMax;
 
   /** @param lifetimeMax the maximum and default lifetime of a certificate */
   public SigningController(
-      ControllerContext context, Issuer issuer, Supplier<Identity> authority, Duration lifetimeMax) {
+      ControllerContext context, Issuer issuer, Supplier<Identity> caSupplier, Duration lifetimeMax) {
     this.client = context.client();
     this.clock = context.clock();
     this.requests = context.informers().of(CertificateSigningRequest.TYPE);
     this.issuer = issuer;
-    this.authority = authority;
+    this.caSupplier = caSupplier;
     this.lifetimeMax = lifetimeMax;
   }
 
@@ -55,33 +55,33 @@ public final class SigningController implements Controller {
   @Override
   public Outcome reconcile(ObjectKey key) {
     requests.get(key).ifPresent(object -> {
-      var request = new Request(object);
-      boolean waits = request.isApproved() && !request.isDenied() && !request.hasFailed()
+      var request = new Csr(object);
+      boolean awaitsSigning = request.isApproved() && !request.isDenied() && !request.hasFailed()
           && request.certificate().isEmpty();
-      request.signer().filter(_ -> waits).ifPresent(signer -> answer(object.copy(), request, signer));
+      request.signer().filter(_ -> awaitsSigning).ifPresent(signer -> signOrFail(object.copy(), request, signer));
     });
     return Outcome.SETTLED;
   }
 
-  private void answer(CertificateSigningRequest object, Request request, Signer signer) {
+  private void signOrFail(CertificateSigningRequest object, Csr request, Signer signer) {
     var status = object.editStatus();
-    var objection = objection(request, signer);
-    if (objection.isPresent()) {
+    var error = validationError(request, signer);
+    if (error.isPresent()) {
       var now = clock.instant();
-      Conditions.put(status, new Condition("Failed", "True", "SignerValidationFailure", objection.get()), now)
+      Conditions.put(status, new Condition("Failed", "True", "SignerValidationFailure", error.get()), now)
           .setLastUpdateTime(now);
     } else {
-      var own = authority.get();
-      var certificate = Signer.sign(issuer, own, request.parsed(), request.usages(), lifetime(object));
-      var pem = Certificates.pem(own.chainOf(certificate));
+      var ca = caSupplier.get();
+      var certificate = Signer.sign(issuer, ca, request.parsed(), request.usages(), lifetime(object));
+      var pem = Certificates.pem(ca.chainOf(certificate));
       status.setCertificate(pem.getBytes(StandardCharsets.US_ASCII));
     }
     client.updateStatus(CertificateSigningRequest.TYPE, object);
   }
 
-  private static Optional<String> objection(Request request, Signer signer) {
+  private static Optional<String> validationError(Csr request, Signer signer) {
     try {
-      return signer.objection(request.parsed(), request.usages());
+      return signer.rejectionReason(request.parsed(), request.usages());
     } catch (IllegalArgumentException unreadable) {
       return Optional.of(String.valueOf(unreadable.getMessage()));
     }

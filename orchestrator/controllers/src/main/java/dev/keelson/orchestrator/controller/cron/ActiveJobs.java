@@ -66,8 +66,8 @@ record ActiveJobs(List<ObjectReference> active, Optional<Instant> lastSuccessful
 
   /** Returns the active references that match none of these jobs. */
   static List<ObjectReference> missing(CronJob cronJob, List<Job> jobs) {
-    var there = jobs.stream().map(Job::uid).collect(Collectors.toSet());
-    return cronJob.status().active().stream().filter(reference -> !there.contains(reference.uid())).toList();
+    var existingUids = jobs.stream().map(Job::uid).collect(Collectors.toSet());
+    return cronJob.status().active().stream().filter(reference -> !existingUids.contains(reference.uid())).toList();
   }
 
   private static Optional<Instant> lastSuccess(CronJob cronJob, List<Job> jobs) {

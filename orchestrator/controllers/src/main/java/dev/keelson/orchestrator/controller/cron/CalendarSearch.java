@@ -21,11 +21,11 @@ record CalendarSearch(CronSchedule schedule, ZoneId zone) {
     int lastYear = start.getYear() + YEARS_MAX;
     var candidate = start;
     while (candidate.getYear() <= lastYear) {
-      var better = advance(candidate);
-      if (better.equals(candidate)) {
+      var advanced = advance(candidate);
+      if (advanced.equals(candidate)) {
         return Optional.of(candidate.toInstant());
       }
-      candidate = better;
+      candidate = advanced;
     }
     return Optional.empty();
   }
@@ -35,7 +35,7 @@ record CalendarSearch(CronSchedule schedule, ZoneId zone) {
     if (!has(schedule.months(), time.getMonthValue())) {
       return time.toLocalDate().withDayOfMonth(1).plusMonths(1).atStartOfDay(zone);
     }
-    if (!isDay(time)) {
+    if (!matchesDay(time)) {
       return time.toLocalDate().plusDays(1).atStartOfDay(zone);
     }
     if (!has(schedule.hours(), time.getHour())) {
@@ -44,10 +44,10 @@ record CalendarSearch(CronSchedule schedule, ZoneId zone) {
     return has(schedule.minutes(), time.getMinute()) ? time : time.plusMinutes(1);
   }
 
-  private boolean isDay(ZonedDateTime time) {
-    boolean ofMonth = has(schedule.days(), time.getDayOfMonth());
-    boolean ofWeek = has(schedule.weekdays(), time.getDayOfWeek().getValue() % 7);
-    return schedule.eitherDay() ? ofMonth || ofWeek : ofMonth && ofWeek;
+  private boolean matchesDay(ZonedDateTime time) {
+    boolean dayOfMonthMatches = has(schedule.days(), time.getDayOfMonth());
+    boolean weekdayMatches = has(schedule.weekdays(), time.getDayOfWeek().getValue() % 7);
+    return schedule.eitherDay() ? dayOfMonthMatches || weekdayMatches : dayOfMonthMatches && weekdayMatches;
   }
 
   private static boolean has(long bits, int number) {

@@ -57,17 +57,17 @@ public final class CronJobController implements Controller {
   @Override
   public Outcome reconcile(ObjectKey key) {
     var cached = cronJobs.get(key);
-    return cached.isEmpty() ? Outcome.SETTLED : pass(cached.get());
+    return cached.isEmpty() ? Outcome.SETTLED : syncCronJob(cached.get());
   }
 
-  private Outcome pass(CronJob cached) {
+  private Outcome syncCronJob(CronJob cached) {
     var now = clock.instant();
     var cachedJobs = jobs.controlledBy(cached.uid());
-    var cronJob = refreshed(cached, cachedJobs, now);
+    var cronJob = rereadIfNeeded(cached, cachedJobs, now);
     var policy = cronJob.spec().concurrencyPolicy();
     boolean excludesOthers = policy == ConcurrencyPolicy.FORBID || policy == ConcurrencyPolicy.REPLACE;
-    var children = excludesOthers && mayStart(cronJob, cachedJobs, now) ? listed(cronJob) : cachedJobs;
-    var activeJobs = ActiveJobs.of(cronJob, children, lost(cronJob, children));
+    var children = excludesOthers && mayStart(cronJob, cachedJobs, now) ? listJobs(cronJob) : cachedJobs;
+    var activeJobs = ActiveJobs.of(cronJob, children, lostJobUids(cronJob, children));
     var plan = CronPlan.of(cronJob, activeJobs, now);
     Stream.of(activeJobs.notices(), plan.notices()).flatMap(List::stream).forEach(cronEvent -> recordEvent(cronJob,
         cronEvent));
@@ -77,8 +77,8 @@ public final class CronJobController implements Controller {
       active.remove(reference);
     });
     plan.start().map(time -> start(cronJob, time)).ifPresent(active::add);
-    write(cronJob, activeJobs, active, plan.start().or(plan::begun));
-    History.surplus(cronJob, children).forEach(job -> delete(cronJob, job.name(), job.uid()));
+    writeStatus(cronJob, activeJobs, active, plan.start().or(plan::begun));
+    JobHistory.surplus(cronJob, children).forEach(job -> delete(cronJob, job.name(), job.uid()));
     return plan.again().map(Outcome::checkAgainAfter).orElse(Outcome.SETTLED);
   }
 
@@ -86,7 +86,7 @@ public final class CronJobController implements Controller {
    * Reads the cron job from the API server in the two cases in which an outdated cache would do harm: before a job is
    * started while the cached status is incomplete, and when an unknown job is running.
    */
-  private CronJob refreshed(CronJob cached, List<Job> cachedJobs, Instant now) {
+  private CronJob rereadIfNeeded(CronJob cached, List<Job> cachedJobs, Instant now) {
     boolean matters = !ActiveJobs.unexpected(cached, cachedJobs).isEmpty() || mayStart(cached, cachedJobs, now);
     return matters ? client.get(CronJob.TYPE, ObjectKey.of(cached)) : cached;
   }
@@ -105,18 +105,18 @@ public final class CronJobController implements Controller {
    * Reads the jobs from the API server. A running job may be missing in the cache and in the status, if the previous
    * leader created it and could not record it.
    */
-  private List<Job> listed(CronJob cronJob) {
+  private List<Job> listJobs(CronJob cronJob) {
     return client.list(Job.TYPE, Selection.of(cronJob.namespace())).stream()
         .filter(job -> isOwn(cronJob, job))
         .toList();
   }
 
   /** Returns the UIDs of active jobs that the API server confirms as deleted; the cache may be stale. */
-  private Set<String> lost(CronJob cronJob, List<Job> children) {
-    return uids(ActiveJobs.missing(cronJob, children).stream().filter(reference -> !isThere(cronJob, reference)));
+  private Set<String> lostJobUids(CronJob cronJob, List<Job> children) {
+    return uids(ActiveJobs.missing(cronJob, children).stream().filter(reference -> !exists(cronJob, reference)));
   }
 
-  private boolean isThere(CronJob cronJob, ObjectReference reference) {
+  private boolean exists(CronJob cronJob, ObjectReference reference) {
     return fetch(cronJob, reference.name())
         .map(job -> job.uid().equals(reference.uid()))
         .orElse(false);
@@ -129,7 +129,7 @@ public final class CronJobController implements Controller {
   private void delete(CronJob cronJob, String name, String uid) {
     var key = new ObjectKey(cronJob.namespace(), name);
     try {
-      if (client.deleteIfThere(Job.TYPE, key, Deletion.background().ifUid(uid))) {
+      if (client.deleteIfExists(Job.TYPE, key, Deletion.background().ifUid(uid))) {
         recordEvent(cronJob, CronEvent.normal("SuccessfulDelete", "Deleted job " + name));
       }
     } catch (Refusal refusal) {
@@ -161,17 +161,18 @@ public final class CronJobController implements Controller {
     return OwnerReferences.controllerUid(job).equals(cronJob.uid());
   }
 
-  private void write(CronJob cronJob, ActiveJobs activeJobs, List<ObjectReference> active, Optional<Instant> started) {
+  private void writeStatus(CronJob cronJob, ActiveJobs activeJobs, List<ObjectReference> active,
+      Optional<Instant> started) {
     var status = cronJob.status().copy().setActive(active.stream().map(ObjectReference::copy).toList()).omitEmpty();
     started.ifPresent(status::setLastScheduleTime);
     activeJobs.lastSuccessfulTime().ifPresent(status::setLastSuccessfulTime);
     if (!status.sameAs(cronJob.status())) {
-      write(cronJob, status);
+      writeStatus(cronJob, status);
     }
   }
 
   /** Writes the status. Retries a conflict unless the status changed, so that a label edit loses no started job. */
-  private void write(CronJob read, CronJobStatus status) {
+  private void writeStatus(CronJob read, CronJobStatus status) {
     try {
       client.updateStatus(CronJob.TYPE, read.copy().setStatus(status));
     } catch (Refusal refusal) {
@@ -182,7 +183,7 @@ public final class CronJobController implements Controller {
       if (!latest.uid().equals(read.uid()) || !latest.status().sameAs(read.status())) {
         throw refusal;
       }
-      write(latest, status);
+      writeStatus(latest, status);
     }
   }
 

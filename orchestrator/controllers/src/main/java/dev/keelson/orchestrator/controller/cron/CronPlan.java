@@ -28,7 +28,7 @@ record CronPlan(
     List<CronEvent> notices,
     Optional<Duration> again) {
   /** Added to the delay, because a pass that runs slightly early would find nothing due. */
-  private static final Duration LATER = Duration.ofMillis(100);
+  private static final Duration REQUEUE_SLACK = Duration.ofMillis(100);
 
   private static final DateTimeFormatter RFC_1123 =
       DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss xx", Locale.ROOT);
@@ -54,9 +54,9 @@ record CronPlan(
     }
     try {
       return of(cronJob, activeJobs, now, Timetable.parse(cronJob.spec().schedule(), zone));
-    } catch (InvalidValue wrong) {
+    } catch (InvalidValue invalid) {
       return idle(List.of(CronEvent.warning("UnparseableSchedule",
-          "unparseable schedule: \"%s\" : %s".formatted(cronJob.spec().schedule(), wrong.text()))));
+          "unparseable schedule: \"%s\" : %s".formatted(cronJob.spec().schedule(), invalid.text()))));
     }
   }
 
@@ -66,20 +66,20 @@ record CronPlan(
 
   private static CronPlan of(CronJob cronJob, ActiveJobs activeJobs, Instant now, Timetable timetable) {
     var missedRun = missedRun(cronJob, now, timetable, true);
-    var again = missedRun(cronJob, now, timetable, false).untilNext(now, timetable).map(LATER::plus);
+    var again = missedRun(cronJob, now, timetable, false).untilNext(now, timetable).map(REQUEUE_SLACK::plus);
     var notices = new ArrayList<CronEvent>();
     if (missedRun.isTooMany()) {
       notices.add(CronEvent.warning("TooManyMissedTimes", "too many missed start times. Set or decrease"
           + " .spec.startingDeadlineSeconds or check clock skew"));
     }
-    var due = missedRun.latest().filter(time -> !isDone(cronJob, activeJobs, time));
+    var due = missedRun.latest().filter(time -> !hasStarted(cronJob, activeJobs, time));
     if (due.isEmpty()) {
       return new CronPlan(Optional.empty(), missedRun.latest(), List.of(), notices, again);
     }
-    var objection = objection(cronJob, activeJobs, now, due.get());
-    objection.ifPresent(notices::add);
-    boolean replaces = cronJob.spec().concurrencyPolicy() == ConcurrencyPolicy.REPLACE && objection.isEmpty();
-    return new CronPlan(due.filter(_ -> objection.isEmpty()), Optional.empty(),
+    var skipEvent = skipReason(cronJob, activeJobs, now, due.get());
+    skipEvent.ifPresent(notices::add);
+    boolean replaces = cronJob.spec().concurrencyPolicy() == ConcurrencyPolicy.REPLACE && skipEvent.isEmpty();
+    return new CronPlan(due.filter(_ -> skipEvent.isEmpty()), Optional.empty(),
         replaces ? activeJobs.active() : List.of(), notices, again);
   }
 
@@ -91,13 +91,13 @@ record CronPlan(
     return MissedRun.since(earliest.isAfter(since) ? earliest : since, now, timetable);
   }
 
-  private static boolean isDone(CronJob cronJob, ActiveJobs activeJobs, Instant time) {
+  private static boolean hasStarted(CronJob cronJob, ActiveJobs activeJobs, Instant time) {
     var name = JobCreation.jobName(cronJob, time);
     return cronJob.status().lastScheduleTime().filter(time::equals).isPresent()
         || activeJobs.active().stream().anyMatch(reference -> reference.name().equals(name));
   }
 
-  private static Optional<CronEvent> objection(CronJob cronJob, ActiveJobs activeJobs, Instant now, Instant due) {
+  private static Optional<CronEvent> skipReason(CronJob cronJob, ActiveJobs activeJobs, Instant now, Instant due) {
     var deadline = cronJob.spec().startingDeadlineSeconds();
     if (deadline.isPresent() && due.plusSeconds(deadline.getAsLong()).isBefore(now)) {
       return Optional.of(CronEvent.warning("MissSchedule",

@@ -63,7 +63,7 @@ sealed interface Timetable {
 
   /** Parses an interval of at least a second. Unlike Go, accepts upper-case units, which stored objects may have. */
   private static Duration length(String text) {
-    var length = GoDuration.find(text.toLowerCase(Locale.ROOT))
+    var length = GoDuration.tryParse(text.toLowerCase(Locale.ROOT))
         .orElseThrow(() -> new InvalidValue("failed to parse duration @every " + text)).truncatedTo(ChronoUnit.SECONDS);
     return length.isPositive() ? length : Duration.ofSeconds(1);
   }

@@ -21,7 +21,7 @@ final class DaemonActions {
   private final PodWriter pods;
   private final EventRecorder events;
   private final Expectations expectations;
-  private final FailureMemory failures;
+  private final FailedPodBackoff failures;
   private final SlowStart slowStart;
 
   /**
@@ -31,9 +31,9 @@ final class DaemonActions {
    * @param failure the error that stopped the pass
    * @param pause the delay until the next failed pod may be replaced
    */
-  record Work(int changes, Optional<RuntimeException> failure, Optional<Duration> pause) {}
+  record SyncResult(int changes, Optional<RuntimeException> failure, Optional<Duration> pause) {}
 
-  DaemonActions(PodWriter pods, EventRecorder events, Expectations expectations, FailureMemory failures,
+  DaemonActions(PodWriter pods, EventRecorder events, Expectations expectations, FailedPodBackoff failures,
       SlowStart slowStart) {
     this.slowStart = slowStart;
     this.pods = pods;
@@ -43,28 +43,28 @@ final class DaemonActions {
   }
 
   /** Deletes superfluous pods and creates missing ones. If there are none, continues the rolling update. */
-  Work carryOut(Fleet fleet) {
+  SyncResult execute(DaemonSnapshot fleet) {
     var plan = DaemonPlan.of(fleet);
     var deletions = new ArrayList<>(plan.deletions());
     var pause = Optional.<Duration>empty();
     for (var pod : plan.ended()) {
-      var waiting = pod.hasFailed() ? waiting(fleet, pod) : Duration.ZERO;
-      if (waiting.isPositive()) {
+      var backoff = pod.hasFailed() ? backoffLeft(fleet, pod) : Duration.ZERO;
+      if (backoff.isPositive()) {
         deletions.remove(pod);
-        pause = Stream.concat(pause.stream(), Stream.of(waiting)).min(Duration::compareTo);
+        pause = Stream.concat(pause.stream(), Stream.of(backoff)).min(Duration::compareTo);
       } else {
         recordEvent(fleet.set(), pod);
       }
     }
     if (!plan.creations().isEmpty() || !deletions.isEmpty()) {
-      return work(fleet, plan.creations(), deletions, pause);
+      return applyChanges(fleet, plan.creations(), deletions, pause);
     }
     var rollout = RolloutPlan.of(fleet);
-    return work(fleet, rollout.creations(), rollout.deletions(), pause);
+    return applyChanges(fleet, rollout.creations(), rollout.deletions(), pause);
   }
 
-  private Duration waiting(Fleet fleet, DaemonPod pod) {
-    return failures.waiting(ObjectKey.of(fleet.set()), pod.node(), fleet.now());
+  private Duration backoffLeft(DaemonSnapshot fleet, DaemonPod pod) {
+    return failures.delayOrRecordFailure(ObjectKey.of(fleet.set()), pod.node(), fleet.now());
   }
 
   private void recordEvent(DaemonSet set, DaemonPod pod) {
@@ -78,16 +78,18 @@ final class DaemonActions {
     }
   }
 
-  private Work work(Fleet fleet, List<String> nodes, List<DaemonPod> surplus, Optional<Duration> pause) {
+  private SyncResult applyChanges(DaemonSnapshot fleet, List<String> nodes, List<DaemonPod> surplus,
+      Optional<Duration> pause) {
     var set = fleet.set();
     var key = ObjectKey.of(set);
     var deletions = slowStart.run(surplus.stream().limit(CHANGES_PER_PASS_MAX).<Runnable>map(pod -> () -> {
       pods.delete(pod.object(), set);
-      expectations.deleted(key, pod.object());
+      expectations.expectDeletion(key, pod.object());
     }).toList());
     var creations = slowStart.run(nodes.stream().limit(CHANGES_PER_PASS_MAX).<Runnable>map(node -> () ->
-        expectations.created(key, pods.create(DaemonPodForm.pod(set, node, fleet.hash()), set))).toList());
-    return new Work(deletions.successes() + creations.successes(),
-        deletions.failure().or(creations::failure).filter(failure -> !PodWriter.isNamespaceEnding(failure)), pause);
+        expectations.expectCreation(key, pods.create(DaemonPodFactory.pod(set, node, fleet.hash()), set))).toList());
+    return new SyncResult(deletions.successes() + creations.successes(),
+        deletions.failure().or(creations::failure).filter(failure -> !PodWriter.isTerminatingNamespace(failure)),
+        pause);
   }
 }

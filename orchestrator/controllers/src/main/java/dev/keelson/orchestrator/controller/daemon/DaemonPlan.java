@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * Decides which nodes need a pod and which pods to delete, regardless of their revision. A function of the
- * {@link Fleet}.
+ * {@link DaemonSnapshot}.
  *
  * @param creations the names of the nodes that need a pod
  * @param ended the deleted pods that have failed or succeeded, for which events are recorded
@@ -17,35 +17,35 @@ record DaemonPlan(List<String> creations, List<DaemonPod> deletions, List<Daemon
     ended = List.copyOf(ended);
   }
 
-  static DaemonPlan of(Fleet fleet) {
-    var draft = new Draft(fleet);
-    fleet.nodes().forEach(draft::node);
-    draft.lost();
-    return new DaemonPlan(draft.creations, draft.deletions, draft.ended);
+  static DaemonPlan of(DaemonSnapshot fleet) {
+    var builder = new Builder(fleet);
+    fleet.nodes().forEach(builder::planNode);
+    builder.deleteNodeless();
+    return new DaemonPlan(builder.creations, builder.deletions, builder.ended);
   }
 
-  private static final class Draft {
-    private final Fleet fleet;
+  private static final class Builder {
+    private final DaemonSnapshot fleet;
     private final List<String> creations = new ArrayList<>();
     private final List<DaemonPod> deletions = new ArrayList<>();
     private final List<DaemonPod> ended = new ArrayList<>();
 
-    Draft(Fleet fleet) {
+    Builder(DaemonSnapshot fleet) {
       this.fleet = fleet;
     }
 
-    void node(String name, Suitability suitability) {
-      var pods = fleet.on(name);
+    void planNode(String name, Suitability suitability) {
+      var pods = fleet.podsOn(name);
       if (suitability.shouldRun() && pods.isEmpty()) {
         creations.add(name);
       } else if (suitability.mayStay()) {
-        keep(name, suitability, pods);
+        planExisting(name, suitability, pods);
       } else {
         pods.stream().filter(pod -> !pod.isDeleting()).forEach(deletions::add);
       }
     }
 
-    private void keep(String node, Suitability suitability, List<DaemonPod> pods) {
+    private void planExisting(String node, Suitability suitability, List<DaemonPod> pods) {
       var running = new ArrayList<DaemonPod>();
       for (var pod : pods) {
         if (!pod.isDeleting() && (pod.hasFailed() || pod.hasSucceeded())) {
@@ -62,14 +62,14 @@ record DaemonPlan(List<String> creations, List<DaemonPod> deletions, List<Daemon
         // wait for it.
         creations.add(node);
       } else {
-        surge(running);
+        planSurge(running);
       }
     }
 
     /** Keeps two pods on a node only while the old one is ready and the new one is not yet available. */
-    private void surge(List<DaemonPod> running) {
-      var newer = running.stream().filter(pod -> pod.isOf(fleet.hash())).toList();
-      var older = running.stream().filter(pod -> !pod.isOf(fleet.hash())).toList();
+    private void planSurge(List<DaemonPod> running) {
+      var newer = running.stream().filter(pod -> pod.hasRevision(fleet.hash())).toList();
+      var older = running.stream().filter(pod -> !pod.hasRevision(fleet.hash())).toList();
       deletions.addAll(newer.subList(Math.min(1, newer.size()), newer.size()));
       deletions.addAll(older.subList(Math.min(1, older.size()), older.size()));
       boolean both = !newer.isEmpty() && !older.isEmpty();
@@ -79,7 +79,7 @@ record DaemonPlan(List<String> creations, List<DaemonPod> deletions, List<Daemon
     }
 
     /** Deletes unscheduled pods whose node no longer exists. The pod garbage collector deletes scheduled ones. */
-    private void lost() {
+    private void deleteNodeless() {
       fleet.pods().forEach((node, pods) -> {
         if (!fleet.nodes().containsKey(node)) {
           pods.stream().filter(pod -> !pod.isScheduled() && !pod.isDeleting()).forEach(deletions::add);

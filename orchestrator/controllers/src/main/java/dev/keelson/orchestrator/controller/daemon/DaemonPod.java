@@ -24,10 +24,10 @@ record DaemonPod(Pod object) {
   /** The node that it runs on or was created for; empty for a pod that this controller has not created. */
   String node() {
     var assigned = object.spec().nodeName();
-    return assigned.isEmpty() ? intended() : assigned;
+    return assigned.isEmpty() ? targetNode() : assigned;
   }
 
-  private String intended() {
+  private String targetNode() {
     var terms = object.spec().affinity().nodeAffinity()
         .requiredDuringSchedulingIgnoredDuringExecution().nodeSelectorTerms();
     for (var term : terms) {
@@ -44,7 +44,7 @@ record DaemonPod(Pod object) {
     return !object.spec().nodeName().isEmpty();
   }
 
-  boolean isOf(String hash) {
+  boolean hasRevision(String hash) {
     return object.label(HASH).equals(hash);
   }
 

@@ -35,9 +35,9 @@ final class DaemonPods {
   }
 
   /** Must be called for each added or changed pod, before any key is added to the queue. */
-  void noted(Pod pod) {
-    orphans.noted(pod);
-    OwnerReferences.controllerKey(pod, DaemonSet.TYPE).ifPresent(set -> expectations.seen(set, pod));
+  void observe(Pod pod) {
+    orphans.observe(pod);
+    OwnerReferences.controllerKey(pod, DaemonSet.TYPE).ifPresent(set -> expectations.observeChild(set, pod));
   }
 
   /** The pod's controller, or without one the sets that may adopt it. */
@@ -45,7 +45,7 @@ final class DaemonPods {
     return OwnerReferences.controllerOrAdopters(pod, sets, set -> LabelSelector.of(set.spec().selector()));
   }
 
-  List<DaemonPod> of(DaemonSet set) {
+  List<DaemonPod> claimPods(DaemonSet set) {
     var candidates = new ArrayList<>(pods.controlledBy(set.uid()));
     candidates.addAll(orphans.in(set.namespace()));
     return adoption.claim(set, LabelSelector.of(set.spec().selector()), candidates).stream()

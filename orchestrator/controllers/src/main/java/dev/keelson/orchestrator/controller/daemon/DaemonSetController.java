@@ -34,7 +34,7 @@ public final class DaemonSetController implements Controller {
   private final Lister<Node> nodes;
   private final DaemonPods pods;
   private final RevisionKeeper revisions;
-  private final FailureMemory failures = new FailureMemory();
+  private final FailedPodBackoff failures = new FailedPodBackoff();
   private final DaemonActions actions;
 
   public DaemonSetController(ControllerContext context) {
@@ -57,20 +57,20 @@ public final class DaemonSetController implements Controller {
   @Override
   public void watch(Sources sources) {
     sources.onEach(DaemonSet.TYPE);
-    sources.on(ControllerRevision.TYPE, (_, after) -> after.ifPresent(revisions::noted));
+    sources.on(ControllerRevision.TYPE, (_, after) -> after.ifPresent(revisions::observe));
     sources.on(Pod.TYPE, (before, after) -> {
-      after.ifPresent(pods::noted);
-      Stream.of(before, after).flatMap(Optional::stream).flatMap(pods::setsOf).distinct().forEach(sources::wake);
+      after.ifPresent(pods::observe);
+      Stream.of(before, after).flatMap(Optional::stream).flatMap(pods::setsOf).distinct().forEach(sources::enqueue);
     });
     sources.on(Node.TYPE, (before, after) -> {
-      if (before.isEmpty() || after.isEmpty() || matters(before.get(), after.get())) {
-        sets.all().forEach(set -> sources.wake(ObjectKey.of(set)));
+      if (before.isEmpty() || after.isEmpty() || affectsPlacement(before.get(), after.get())) {
+        sets.all().forEach(set -> sources.enqueue(ObjectKey.of(set)));
       }
     });
   }
 
   /** Nodes update their status all the time, but only labels and taints affect where pods can run. */
-  private static boolean matters(Node before, Node after) {
+  private static boolean affectsPlacement(Node before, Node after) {
     return !before.metadata().labels().equals(after.metadata().labels())
         || !before.spec().taints().equals(after.spec().taints());
   }
@@ -83,20 +83,20 @@ public final class DaemonSetController implements Controller {
       failures.forget(key);
       return Outcome.SETTLED;
     }
-    return set.get().isDeleting() ? Outcome.SETTLED : pass(key, set.get());
+    return set.get().isDeleting() ? Outcome.SETTLED : syncSet(key, set.get());
   }
 
-  private Outcome pass(ObjectKey key, DaemonSet set) {
+  private Outcome syncSet(ObjectKey key, DaemonSet set) {
     boolean caughtUp = pods.expectations().areMet(key);
-    var history = revisions.of(RevisionOwner.of(set));
+    var history = revisions.sync(RevisionOwner.of(set));
     var hash = history.newest().label(DaemonPod.HASH);
-    var fleet = Fleet.of(set, nodes.all(), pods.of(set), hash, clock.instant());
-    var work = caughtUp ? actions.carryOut(fleet)
-        : new DaemonActions.Work(0, Optional.empty(), Optional.of(pods.expectations().timeLeft(key)));
+    var fleet = DaemonSnapshot.of(set, nodes.all(), pods.claimPods(set), hash, clock.instant());
+    var work = caughtUp ? actions.execute(fleet)
+        : new DaemonActions.SyncResult(0, Optional.empty(), Optional.of(pods.expectations().timeLeft(key)));
     if (caughtUp && work.changes() == 0) {
-      revisions.trim(history, live(fleet, history), set.spec().revisionHistoryLimit().orElse(10));
+      revisions.trim(history, liveRevisions(fleet, history), set.spec().revisionHistoryLimit().orElse(10));
     }
-    write(set, DaemonStatus.of(fleet, caughtUp, history.collisions()));
+    writeStatus(set, DaemonStatus.of(fleet, caughtUp, history.collisions()));
     if (work.failure().isPresent()) {
       return new Outcome.RetryWithBackoff(work.failure().get());
     }
@@ -106,19 +106,19 @@ public final class DaemonSetController implements Controller {
         .orElse(Outcome.SETTLED);
   }
 
-  private static Set<String> live(Fleet fleet, Revisions history) {
+  private static Set<String> liveRevisions(DaemonSnapshot fleet, Revisions history) {
     var live = new HashSet<String>();
     for (ControllerRevision revision : history.all()) {
       var hash = revision.label(DaemonPod.HASH);
       if (hash.equals(fleet.hash())
-          || fleet.pods().values().stream().flatMap(List::stream).anyMatch(pod -> pod.isOf(hash))) {
+          || fleet.pods().values().stream().flatMap(List::stream).anyMatch(pod -> pod.hasRevision(hash))) {
         live.add(revision.name());
       }
     }
     return live;
   }
 
-  private void write(DaemonSet set, DaemonSetStatus status) {
+  private void writeStatus(DaemonSet set, DaemonSetStatus status) {
     if (!status.sameAs(set.status())) {
       client.updateStatus(DaemonSet.TYPE, set.copy().setStatus(status));
     }

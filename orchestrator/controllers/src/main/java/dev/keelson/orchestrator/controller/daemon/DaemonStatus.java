@@ -11,13 +11,13 @@ final class DaemonStatus {
   private DaemonStatus() {}
 
   /** Computes the status. {@code observedGeneration} advances only once the cache shows earlier writes. */
-  static DaemonSetStatus of(Fleet fleet, boolean caughtUp, int collisions) {
+  static DaemonSetStatus of(DaemonSnapshot fleet, boolean caughtUp, int collisions) {
     var oldest = fleet.nodes().entrySet().stream()
         .filter(node -> node.getValue().shouldRun())
-        .flatMap(node -> fleet.on(node.getKey()).stream().limit(1))
+        .flatMap(node -> fleet.podsOn(node.getKey()).stream().limit(1))
         .toList();
     int available = (int) oldest.stream().filter(pod -> pod.isReady() && fleet.isAvailable(pod)).count();
-    int updated = (int) oldest.stream().filter(pod -> pod.isOf(fleet.hash())).count();
+    int updated = (int) oldest.stream().filter(pod -> pod.hasRevision(fleet.hash())).count();
     var old = fleet.set().status();
     var status = DaemonSetStatus.empty()
         .setCurrentNumberScheduled(oldest.size())
@@ -34,14 +34,14 @@ final class DaemonStatus {
     return status.setConditions(old.copy().conditions()).omitEmpty();
   }
 
-  private static int misscheduled(Fleet fleet) {
+  private static int misscheduled(DaemonSnapshot fleet) {
     return (int) fleet.nodes().entrySet().stream()
-        .filter(node -> !node.getValue().shouldRun() && !fleet.on(node.getKey()).isEmpty())
+        .filter(node -> !node.getValue().shouldRun() && !fleet.podsOn(node.getKey()).isEmpty())
         .count();
   }
 
   /** Returns the delay until the next ready pod becomes available. */
-  static Optional<Duration> untilAvailable(Fleet fleet) {
+  static Optional<Duration> untilAvailable(DaemonSnapshot fleet) {
     return fleet.pods().values().stream().flatMap(List::stream)
         .flatMap(pod -> Pods.untilAvailable(pod.object(), fleet.set().spec().minReadySeconds(), fleet.now()).stream())
         .min(Duration::compareTo);

@@ -20,17 +20,17 @@ record Tolerations(List<Toleration> all) {
     var spec = set.spec().template().spec();
     var all = new ArrayList<Toleration>();
     spec.tolerations().forEach(toleration -> all.add(toleration.copy()));
-    NOT_EVICTED_BY.forEach(trouble -> add(all, trouble, TaintEffect.NO_EXECUTE));
-    SCHEDULED_DESPITE.forEach(trouble -> add(all, trouble, TaintEffect.NO_SCHEDULE));
+    NOT_EVICTED_BY.forEach(taintName -> add(all, taintName, TaintEffect.NO_EXECUTE));
+    SCHEDULED_DESPITE.forEach(taintName -> add(all, taintName, TaintEffect.NO_SCHEDULE));
     if (spec.hostNetwork()) {
       add(all, "network-unavailable", TaintEffect.NO_SCHEDULE);
     }
     return new Tolerations(all);
   }
 
-  private static void add(List<Toleration> all, String trouble, TaintEffect effect) {
+  private static void add(List<Toleration> all, String taintName, TaintEffect effect) {
     var toleration = Toleration.empty()
-        .setKey(PREFIX + trouble).setOperator(TolerationOperator.EXISTS).setEffect(effect);
+        .setKey(PREFIX + taintName).setOperator(TolerationOperator.EXISTS).setEffect(effect);
     if (!all.contains(toleration)) {
       all.add(toleration);
     }
@@ -46,8 +46,9 @@ record Tolerations(List<Toleration> all) {
   private static boolean tolerates(Toleration toleration, Taint taint) {
     var key = toleration.key();
     var effect = toleration.effect();
-    boolean meant = (key.isEmpty() || key.equals(taint.key()))
+    boolean keyAndEffectMatch = (key.isEmpty() || key.equals(taint.key()))
         && (effect == TaintEffect.UNSET || effect == taint.effect());
-    return meant && (toleration.operator() == TolerationOperator.EXISTS || toleration.value().equals(taint.value()));
+    return keyAndEffectMatch
+        && (toleration.operator() == TolerationOperator.EXISTS || toleration.value().equals(taint.value()));
   }
 }

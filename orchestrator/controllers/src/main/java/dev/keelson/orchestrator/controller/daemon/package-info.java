@@ -6,7 +6,7 @@
  * {@link dev.keelson.orchestrator.controller.daemon.DaemonPlan} which pods are missing or superfluous, and
  * {@link dev.keelson.orchestrator.controller.daemon.RolloutPlan} which outdated pods are replaced now. Everything runs
  * on the controller's workers. The API server has the state;
- * {@link dev.keelson.orchestrator.controller.daemon.FailureMemory} counts recent failures for each node.
+ * {@link dev.keelson.orchestrator.controller.daemon.FailedPodBackoff} counts recent failures for each node.
  *
  * <p>Must not know: the resources of nodes, which the scheduler checks.
  */

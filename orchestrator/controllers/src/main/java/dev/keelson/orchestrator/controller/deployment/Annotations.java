@@ -11,11 +11,11 @@ final class Annotations {
   static final String REVISION = "deployment.kubernetes.io/revision";
   private static final String HISTORY = "deployment.kubernetes.io/revision-history";
   private static final String DESIRED = "deployment.kubernetes.io/desired-replicas";
-  private static final String MOST = "deployment.kubernetes.io/max-replicas";
+  private static final String MAX_REPLICAS = "deployment.kubernetes.io/max-replicas";
 
   /** The annotations that are not copied from a Deployment to its ReplicaSet. */
-  private static final Set<String> OWN = Set.of("kubectl.kubernetes.io/last-applied-configuration", REVISION, HISTORY,
-      DESIRED, MOST, "deprecated.deployment.rollback.to");
+  private static final Set<String> NOT_COPIED = Set.of("kubectl.kubernetes.io/last-applied-configuration", REVISION,
+      HISTORY, DESIRED, MAX_REPLICAS, "deprecated.deployment.rollback.to");
 
   private static final int HISTORY_CHARACTERS_MAX = 2_000;
 
@@ -37,8 +37,8 @@ final class Annotations {
   }
 
   /** How many pods the Deployment could have had when the ReplicaSet was last scaled. */
-  static OptionalInt most(ReplicaSet set) {
-    return number(set, MOST);
+  static OptionalInt maxReplicas(ReplicaSet set) {
+    return number(set, MAX_REPLICAS);
   }
 
   private static OptionalInt number(ReplicaSet set, String name) {
@@ -50,20 +50,20 @@ final class Annotations {
   }
 
   /** Records on a ReplicaSet the size of the Deployment for which it was scaled. */
-  static void scaledFor(ReplicaSet set, Bounds bounds) {
+  static void putReplicaCounts(ReplicaSet set, Bounds bounds) {
     put(set, DESIRED, Integer.toString(bounds.replicas()));
-    put(set, MOST, Integer.toString(bounds.most()));
+    put(set, MAX_REPLICAS, Integer.toString(bounds.maxPods()));
   }
 
   /** Copies the user's annotations from the Deployment. */
   static void copy(Deployment deployment, ReplicaSet set) {
     deployment.metadata().annotations().entrySet().stream()
-        .filter(annotation -> !OWN.contains(annotation.getKey()))
+        .filter(annotation -> !NOT_COPIED.contains(annotation.getKey()))
         .forEach(annotation -> put(set, annotation.getKey(), annotation.getValue()));
   }
 
   /** Gives a ReplicaSet a higher revision. The old one is added to its history, because its template is used again. */
-  static void raise(ReplicaSet set, long revision) {
+  static void raiseRevision(ReplicaSet set, long revision) {
     long before = revision(set);
     if (before >= revision) {
       return;
@@ -71,12 +71,12 @@ final class Annotations {
     var old = set.annotation(REVISION);
     put(set, REVISION, Long.toString(revision));
     if (!old.isEmpty()) {
-      put(set, HISTORY, lengthened(set.annotation(HISTORY), old));
+      put(set, HISTORY, appendRevision(set.annotation(HISTORY), old));
     }
   }
 
   /** Appends a revision, and drops the oldest ones if the history gets too long. */
-  private static String lengthened(String history, String revision) {
+  private static String appendRevision(String history, String revision) {
     var longer = history.isEmpty() ? revision : history + "," + revision;
     while (longer.length() > HISTORY_CHARACTERS_MAX) {
       longer = longer.substring(longer.indexOf(',') + 1);

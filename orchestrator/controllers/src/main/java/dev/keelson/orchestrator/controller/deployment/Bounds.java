@@ -30,11 +30,11 @@ record Bounds(int replicas, int surge, int unavailable) {
     return new Bounds(replicas, surge, Math.min(unavailable, replicas));
   }
 
-  int most() {
+  int maxPods() {
     return replicas + surge;
   }
 
-  int leastAvailable() {
+  int minAvailable() {
     return replicas - unavailable;
   }
 }

@@ -15,7 +15,7 @@ final class Cleanup {
     }
     var kept = rollout.old().stream().filter(set -> !set.isDeleting()).toList();
     return kept.stream()
-        .sorted(Comparator.comparingLong(Annotations::revision).thenComparing(Sets.BY_AGE))
+        .sorted(Comparator.comparingLong(Annotations::revision).thenComparing(ReplicaSets.BY_AGE))
         .limit(Math.max(0, kept.size() - limit))
         .filter(Cleanup::isEmpty)
         .<Step>map(Step.Delete::new)
@@ -24,7 +24,7 @@ final class Cleanup {
 
   /** Whether it has no pods, and its status is up to date. */
   private static boolean isEmpty(ReplicaSet set) {
-    return Sets.replicas(set) == 0 && set.status().replicas() == 0
+    return ReplicaSets.replicas(set) == 0 && set.status().replicas() == 0
         && set.status().observedGeneration() >= set.metadata().generation();
   }
 }

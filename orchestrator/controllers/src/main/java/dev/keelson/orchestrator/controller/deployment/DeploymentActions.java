@@ -23,30 +23,30 @@ import java.util.Optional;
 final class DeploymentActions {
   private final ControllerContext context;
   private final Expectations expectations;
-  private final Rollout seen;
+  private final Rollout observed;
   private final Deployment deployment;
-  private final Instant since;
+  private final Instant controllerStart;
   private final Instant now;
 
   /** The ReplicaSets, updated with the server's response after each write. */
   private final List<ReplicaSet> sets;
 
-  DeploymentActions(ControllerContext context, Expectations expectations, Rollout seen, Instant since) {
+  DeploymentActions(ControllerContext context, Expectations expectations, Rollout observed, Instant controllerStart) {
     this.context = context;
     this.expectations = expectations;
-    this.seen = seen;
-    this.since = since;
-    this.deployment = seen.deployment();
+    this.observed = observed;
+    this.controllerStart = controllerStart;
+    this.deployment = observed.deployment();
     this.now = context.clock().instant();
-    this.sets = new ArrayList<>(seen.all());
+    this.sets = new ArrayList<>(observed.all());
   }
 
   Outcome run() {
-    var begun = RolloutStatus.begin(deployment, now);
-    for (var step : RolloutPlan.of(seen)) {
+    var baseStatus = RolloutStatus.withPausedCondition(deployment, now);
+    for (var step : RolloutPlan.of(observed)) {
       switch (step) {
         case Step.Create(var set) -> {
-          if (!create(set, begun)) {
+          if (!create(set, baseStatus)) {
             return Outcome.SETTLED;
           }
         }
@@ -54,53 +54,54 @@ final class DeploymentActions {
         case Step.Delete(var set) -> delete(set);
       }
     }
-    return report(Rollout.of(deployment, sets), begun);
+    return syncStatus(Rollout.of(deployment, sets), baseStatus);
   }
 
   /** Creates the ReplicaSet. Returns false if its name is taken, so that the next pass tries another. */
-  private boolean create(ReplicaSet set, DeploymentStatus begun) {
+  private boolean create(ReplicaSet set, DeploymentStatus baseStatus) {
     try {
       var created = context.client().create(ReplicaSet.TYPE, deployment.namespace(), set);
-      expectations.created(ObjectKey.of(deployment), created);
+      expectations.expectCreation(ObjectKey.of(deployment), created);
       sets.add(created);
-      if (Sets.replicas(created) > 0) {
-        recordScaled(created, 0, Sets.replicas(created));
+      if (ReplicaSets.replicas(created) > 0) {
+        recordScaled(created, 0, ReplicaSets.replicas(created));
       }
-      putProgress(begun, "True", "NewReplicaSetCreated", "Created new replica set \"" + created.name() + "\"");
+      putProgress(baseStatus, "True", "NewReplicaSetCreated", "Created new replica set \"" + created.name() + "\"");
       return true;
     } catch (Refusal refusal) {
       if (refusal.reason() == Reason.ALREADY_EXISTS) {
-        return isOurs(set, begun);
+        return adoptOrCountCollision(set, baseStatus);
       }
-      if (!PodWriter.isNamespaceEnding(refusal)) {
-        recordNotCreated(set, refusal, begun);
+      if (!PodWriter.isTerminatingNamespace(refusal)) {
+        recordNotCreated(set, refusal, baseStatus);
       }
       throw refusal;
     }
   }
 
   /** Whether an earlier pass created the ReplicaSet of this name. If not, records a hash collision. */
-  private boolean isOurs(ReplicaSet set, DeploymentStatus begun) {
+  private boolean adoptOrCountCollision(ReplicaSet set, DeploymentStatus baseStatus) {
     var found = context.client().get(ReplicaSet.TYPE, ObjectKey.of(set));
-    if (OwnerReferences.controllerUid(found).equals(deployment.uid()) && NewReplicaSet.isOf(deployment, found)) {
-      expectations.created(ObjectKey.of(deployment), found);
+    if (OwnerReferences.controllerUid(found).equals(deployment.uid())
+        && NewReplicaSet.hasTemplateOf(deployment, found)) {
+      expectations.expectCreation(ObjectKey.of(deployment), found);
       sets.add(found);
       return true;
     }
-    begun.setCollisionCount(begun.collisionCount().orElse(0) + 1);
-    writeStatus(begun, "");
+    baseStatus.setCollisionCount(baseStatus.collisionCount().orElse(0) + 1);
+    writeStatus(baseStatus, "");
     return false;
   }
 
-  private void recordNotCreated(ReplicaSet set, Refusal refusal, DeploymentStatus begun) {
+  private void recordNotCreated(ReplicaSet set, Refusal refusal, DeploymentStatus baseStatus) {
     var message = "Failed to create new replica set \"" + set.name() + "\": " + refusal.text();
     context.events().record(deployment, EventType.WARNING, "ReplicaSetCreateError", message);
-    putProgress(begun, "False", "ReplicaSetCreateError", message);
-    writeStatus(begun, "");
+    putProgress(baseStatus, "False", "ReplicaSetCreateError", message);
+    writeStatus(baseStatus, "");
   }
 
   private void putProgress(DeploymentStatus status, String value, String reason, String message) {
-    if (Progress.isMeasured(deployment)) {
+    if (Progress.hasDeadline(deployment)) {
       DeploymentConditions.put(
           status, new Condition(DeploymentConditions.PROGRESSING, value, reason, message), now);
     }
@@ -108,10 +109,10 @@ final class DeploymentActions {
 
   private void write(ReplicaSet before, ReplicaSet after) {
     var written = context.client().update(ReplicaSet.TYPE, after);
-    expectations.changed(ObjectKey.of(deployment), written);
+    expectations.expectUpdate(ObjectKey.of(deployment), written);
     sets.replaceAll(set -> set.uid().equals(written.uid()) ? written : set);
-    if (Sets.replicas(before) != Sets.replicas(after)) {
-      recordScaled(after, Sets.replicas(before), Sets.replicas(after));
+    if (ReplicaSets.replicas(before) != ReplicaSets.replicas(after)) {
+      recordScaled(after, ReplicaSets.replicas(before), ReplicaSets.replicas(after));
     }
   }
 
@@ -121,27 +122,27 @@ final class DeploymentActions {
   }
 
   private void delete(ReplicaSet set) {
-    if (context.client().deleteIfThere(ReplicaSet.TYPE, ObjectKey.of(set),
+    if (context.client().deleteIfExists(ReplicaSet.TYPE, ObjectKey.of(set),
         Deletion.background().ifUid(set.uid()).ifVersion(set.metadata().resourceVersion()))) {
-      expectations.deleted(ObjectKey.of(deployment), set);
+      expectations.expectDeletion(ObjectKey.of(deployment), set);
       sets.removeIf(each -> each.uid().equals(set.uid()));
     }
   }
 
-  private Outcome report(Rollout rollout, DeploymentStatus begun) {
+  private Outcome syncStatus(Rollout rollout, DeploymentStatus baseStatus) {
     rollout.newest()
-        .filter(_ -> begun.condition(DeploymentConditions.PROGRESSING).isEmpty())
+        .filter(_ -> baseStatus.condition(DeploymentConditions.PROGRESSING).isEmpty())
         .ifPresent(set -> putProgress(
-            begun, "True", "FoundNewReplicaSet", "Found new replica set \"" + set.name() + "\""));
-    var status = RolloutStatus.counted(rollout, begun, now);
-    if (!deployment.isDeleting() && !RolloutPlan.onlyScales(seen)) {
-      Progress.updateCondition(rollout, begun, status, since, now);
+            baseStatus, "True", "FoundNewReplicaSet", "Found new replica set \"" + set.name() + "\""));
+    var status = RolloutStatus.withCounts(rollout, baseStatus, now);
+    if (!deployment.isDeleting() && !RolloutPlan.onlyScales(observed)) {
+      Progress.updateCondition(rollout, baseStatus, status, controllerStart, now);
       RolloutStatus.putFailure(rollout, status);
     }
     writeStatus(status, rollout.newest().map(set -> set.annotation(Annotations.REVISION)).orElse(""));
     return Optional.of(status)
         .filter(_ -> !rollout.isPaused())
-        .flatMap(each -> Progress.untilDeadline(deployment, each, since, now))
+        .flatMap(each -> Progress.untilDeadline(deployment, each, controllerStart, now))
         .map(Outcome::checkAgainAfter)
         .orElse(Outcome.SETTLED);
   }

@@ -40,7 +40,7 @@ final class DeploymentConditions {
   }
 
   /** Copies a condition from a ReplicaSet, with its time. */
-  static void putForeign(DeploymentStatus status, ReplicaSetCondition condition) {
+  static void copyFromReplicaSet(DeploymentStatus status, ReplicaSetCondition condition) {
     var copy = new Condition(condition.type(), condition.status(), condition.reason(), condition.message());
     if (!isReported(status, copy)) {
       var since = condition.lastTransitionTime().orElse(Times.ZERO);

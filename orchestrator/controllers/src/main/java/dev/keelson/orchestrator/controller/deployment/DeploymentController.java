@@ -4,9 +4,9 @@ import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
-import dev.keelson.orchestrator.controller.Gathering;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.controller.UpdateBatcher;
 import dev.keelson.orchestrator.controller.pods.Adoption;
 import dev.keelson.orchestrator.controller.pods.Expectations;
 import dev.keelson.orchestrator.controller.pods.Orphans;
@@ -31,8 +31,8 @@ public final class DeploymentController implements Controller {
   private final Orphans<ReplicaSet> orphans;
   private final Expectations expectations;
   private final Adoption<ReplicaSet> adoption;
-  private final Gathering gathering;
-  private final Instant since;
+  private final UpdateBatcher batcher;
+  private final Instant startTime;
 
   public DeploymentController(ControllerContext context) {
     this.context = context;
@@ -42,8 +42,8 @@ public final class DeploymentController implements Controller {
     orphans = new Orphans<>(sets);
     expectations = new Expectations(sets, context.clock());
     adoption = new Adoption<>(context.client(), Deployment.TYPE, ReplicaSet.TYPE);
-    gathering = new Gathering(context.clock());
-    since = context.clock().instant();
+    batcher = new UpdateBatcher(context.clock());
+    startTime = context.clock().instant();
   }
 
   @Override
@@ -56,18 +56,18 @@ public final class DeploymentController implements Controller {
     sources.on(Deployment.TYPE, (before, after) -> {
       var key = ObjectKey.of(after.or(() -> before).orElseThrow());
       if (before.map(old -> old.metadata().generation()).equals(after.map(now -> now.metadata().generation()))) {
-        gathering.wake(sources, key);
+        batcher.enqueue(sources, key);
       } else {
-        sources.wake(key);
+        sources.enqueue(key);
       }
     });
-    gathering.on(sources, ReplicaSet.TYPE, this::ownersOf);
+    batcher.on(sources, ReplicaSet.TYPE, this::ownersOf);
     sources.on(Pod.TYPE, this::recreatedBy);
   }
 
   private Stream<ObjectKey> ownersOf(ReplicaSet set) {
-    orphans.noted(set);
-    OwnerReferences.controllerKey(set, Deployment.TYPE).ifPresent(key -> expectations.seen(key, set));
+    orphans.observe(set);
+    OwnerReferences.controllerKey(set, Deployment.TYPE).ifPresent(key -> expectations.observeChild(key, set));
     return OwnerReferences.controllerOrAdopters(set, deployments, DeploymentController::selector);
   }
 
@@ -92,13 +92,13 @@ public final class DeploymentController implements Controller {
     }
     var deployment = found.get();
     if (selector(deployment).isEverything()) {
-      return refuse(deployment);
+      return reportSelectingAll(deployment);
     }
     // The sizes depend on each other, so wait until the cache shows the previous writes.
     if (!expectations.areMet(key)) {
       return Outcome.checkAgainAfter(expectations.timeLeft(key));
     }
-    return new DeploymentActions(context, expectations, observe(deployment), since).run();
+    return new DeploymentActions(context, expectations, observe(deployment), startTime).run();
   }
 
   private Rollout observe(Deployment deployment) {
@@ -107,10 +107,10 @@ public final class DeploymentController implements Controller {
     var rollout = Rollout.of(deployment, adoption.claim(deployment, selector(deployment), candidates));
     return rollout.withOldPodsRunning(rollout.recreates() && rollout.old().stream()
         .flatMap(set -> pods.controlledBy(set.uid()).stream())
-        .anyMatch(pod -> !PodPhases.isEnded(pod)));
+        .anyMatch(pod -> !PodPhases.isTerminal(pod)));
   }
 
-  private Outcome refuse(Deployment deployment) {
+  private Outcome reportSelectingAll(Deployment deployment) {
     context.events().record(deployment, EventType.WARNING, "SelectingAll",
         "This deployment is selecting all pods. A non-empty selector is required.");
     var updated = deployment.copy();

@@ -16,12 +16,12 @@ final class NewReplicaSet {
   private NewReplicaSet() {}
 
   /** Whether the ReplicaSet has the Deployment's template. */
-  static boolean isOf(Deployment deployment, ReplicaSet set) {
-    return bare(deployment.spec().template()).sameAs(bare(set.spec().template()));
+  static boolean hasTemplateOf(Deployment deployment, ReplicaSet set) {
+    return comparable(deployment.spec().template()).sameAs(comparable(set.spec().template()));
   }
 
   /** Returns the template for comparison: without the hash label, the creation time and empty maps. */
-  private static PodTemplateSpec bare(PodTemplateSpec template) {
+  private static PodTemplateSpec comparable(PodTemplateSpec template) {
     var metadata = template.metadata().copy().removeCreationTimestamp();
     metadata.labels().remove(HASH);
     return PodTemplateSpec.empty().setSpec(template.spec()).setMetadata(metadata.omitEmpty());
@@ -30,7 +30,7 @@ final class NewReplicaSet {
   /** Builds the ReplicaSet. Its name is a hash of the template and the collision count. */
   static ReplicaSet create(Rollout rollout) {
     var deployment = rollout.deployment();
-    var hash = HashName.ofTemplate(bare(deployment.spec().template()), deployment.status().collisionCount());
+    var hash = HashName.ofTemplate(comparable(deployment.spec().template()), deployment.status().collisionCount());
     var selector = deployment.spec().selector().copy();
     selector.editMatchLabels().put(HASH, hash);
     var template = deployment.spec().template().copy();
@@ -42,15 +42,15 @@ final class NewReplicaSet {
             .setOwnerReferences(List.of(OwnerReferences.controlledBy(deployment)))
             .setLabels(template.metadata().labels()))
         .setSpec(ReplicaSetSpec.empty().setSelector(selector).setTemplate(template));
-    amend(rollout, set);
-    Annotations.scaledFor(set, rollout.bounds());
+    syncInherited(rollout, set);
+    Annotations.putReplicaCounts(set, rollout.bounds());
     return set;
   }
 
   /** Updates what a ReplicaSet inherits from the Deployment: annotations, revision and minReadySeconds. */
-  static void amend(Rollout rollout, ReplicaSet set) {
+  static void syncInherited(Rollout rollout, ReplicaSet set) {
     Annotations.copy(rollout.deployment(), set);
-    Annotations.raise(set, revision(rollout));
+    Annotations.raiseRevision(set, revision(rollout));
     var seconds = rollout.deployment().spec().minReadySeconds();
     if (seconds != set.spec().minReadySeconds()) {
       set.editSpec().setMinReadySeconds(seconds);

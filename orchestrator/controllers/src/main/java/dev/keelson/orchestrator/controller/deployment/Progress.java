@@ -17,7 +17,7 @@ final class Progress {
   private Progress() {}
 
   /** Whether the Deployment has a deadline; without one, it has no condition Progressing. */
-  static boolean isMeasured(Deployment deployment) {
+  static boolean hasDeadline(Deployment deployment) {
     return deployment.spec().progressDeadlineSeconds().orElse(Integer.MAX_VALUE) != Integer.MAX_VALUE;
   }
 
@@ -32,24 +32,24 @@ final class Progress {
   /**
    * Writes the condition Progressing into a status whose replica counts are up to date.
    *
-   * @param begun the status before the counts were updated
+   * @param baseStatus the status before the counts were updated
    * @param since when this controller started; the time without a controller does not count towards the deadline
    */
   static void updateCondition(
-      Rollout rollout, DeploymentStatus begun, DeploymentStatus status, Instant since, Instant now) {
+      Rollout rollout, DeploymentStatus baseStatus, DeploymentStatus status, Instant since, Instant now) {
     var deployment = rollout.deployment();
-    if (!isMeasured(deployment)) {
+    if (!hasDeadline(deployment)) {
       Conditions.remove(status, DeploymentConditions.PROGRESSING);
       return;
     }
     boolean done = status.replicas() == status.updatedReplicas()
-        && DeploymentConditions.reason(begun, DeploymentConditions.PROGRESSING).equals(DONE);
+        && DeploymentConditions.reason(baseStatus, DeploymentConditions.PROGRESSING).equals(DONE);
     if (done) {
       return;
     }
     if (isComplete(deployment, status)) {
       DeploymentConditions.put(status, progressing(rollout, "True", DONE, "has successfully progressed."), now);
-    } else if (hasMoved(begun, status)) {
+    } else if (hasProgressed(baseStatus, status)) {
       DeploymentConditions.renew(status, progressing(rollout, "True", "ReplicaSetUpdated", "is progressing."), now);
     } else if (hasTimedOut(deployment, status, since, now)) {
       DeploymentConditions.put(status, progressing(rollout, "False", TIMED_OUT, "has timed out progressing."), now);
@@ -57,13 +57,13 @@ final class Progress {
   }
 
   private static Condition progressing(Rollout rollout, String status, String reason, String what) {
-    var who = rollout.newest()
+    var subject = rollout.newest()
         .map(set -> "ReplicaSet \"" + set.name() + "\" ")
         .orElseGet(() -> "Deployment \"" + rollout.deployment().name() + "\" ");
-    return new Condition(DeploymentConditions.PROGRESSING, status, reason, who + what);
+    return new Condition(DeploymentConditions.PROGRESSING, status, reason, subject + what);
   }
 
-  private static boolean hasMoved(DeploymentStatus before, DeploymentStatus after) {
+  private static boolean hasProgressed(DeploymentStatus before, DeploymentStatus after) {
     return after.updatedReplicas() > before.updatedReplicas()
         || oldReplicas(after) < oldReplicas(before)
         || after.readyReplicas() > before.readyReplicas()
@@ -85,7 +85,7 @@ final class Progress {
   /** How long until the deadline has to be checked; empty if there is none in the future. */
   static Optional<Duration> untilDeadline(Deployment deployment, DeploymentStatus status, Instant since, Instant now) {
     var reason = DeploymentConditions.reason(status, DeploymentConditions.PROGRESSING);
-    if (!isMeasured(deployment) || isComplete(deployment, status) || reason.equals(TIMED_OUT) || reason.equals(DONE)) {
+    if (!hasDeadline(deployment) || isComplete(deployment, status) || reason.equals(TIMED_OUT) || reason.equals(DONE)) {
       return Optional.empty();
     }
     // Timestamps have whole seconds, so add a second to be past the deadline.

@@ -18,45 +18,46 @@ final class RollingUpdate {
       return bounds.replicas();
     }
     int taken = rollout.old().stream()
-        .mapToInt(set -> Math.max(Sets.replicas(set), set.status().replicas()))
+        .mapToInt(set -> Math.max(ReplicaSets.replicas(set), set.status().replicas()))
         .sum();
-    int allowed = bounds.most() - taken - size;
+    int allowed = bounds.maxPods() - taken - size;
     return size + Math.max(0, Math.min(allowed, bounds.replicas() - size));
   }
 
   /** Returns the new sizes of the old ReplicaSets that must shrink. */
   static Map<ReplicaSet, Integer> oldSizes(Rollout rollout) {
-    var old = Sets.active(rollout.old());
-    int least = rollout.bounds().leastAvailable();
-    int newestMissing = rollout.newest().map(set -> Sets.replicas(set) - Sets.available(set)).orElse(0);
-    int mayGo = Sets.replicas(rollout.all()) - least - newestMissing;
+    var old = ReplicaSets.active(rollout.old());
+    int least = rollout.bounds().minAvailable();
+    int newestMissing = rollout.newest().map(set -> ReplicaSets.replicas(set) - ReplicaSets.available(set)).orElse(0);
+    int maxScaledDown = ReplicaSets.replicas(rollout.all()) - least - newestMissing;
     var sizes = new LinkedHashMap<ReplicaSet, Integer>();
-    if (old.isEmpty() || mayGo <= 0) {
+    if (old.isEmpty() || maxScaledDown <= 0) {
       return sizes;
     }
     // Unavailable pods are removed first: otherwise a broken old revision would block the rollout.
     for (var set : old) {
-      shrink(sizes, set, Math.min(mayGo - gone(sizes), Sets.replicas(set) - Sets.available(set)));
+      shrink(sizes, set,
+          Math.min(maxScaledDown - scaledDown(sizes), ReplicaSets.replicas(set) - ReplicaSets.available(set)));
     }
     // A set's status lags behind its size, so do not count pods that it is about to delete.
-    int mayStop = rollout.all().stream().mapToInt(set -> Math.min(Sets.available(set), Sets.replicas(set))).sum()
-        - least;
+    int spareAvailable = rollout.all().stream()
+        .mapToInt(set -> Math.min(ReplicaSets.available(set), ReplicaSets.replicas(set))).sum() - least;
     for (var set : old) {
-      int left = sizes.getOrDefault(set, Sets.replicas(set));
-      int count = Math.max(0, Math.min(mayStop, left));
+      int left = sizes.getOrDefault(set, ReplicaSets.replicas(set));
+      int count = Math.max(0, Math.min(spareAvailable, left));
       shrink(sizes, set, count);
-      mayStop -= count;
+      spareAvailable -= count;
     }
     return sizes;
   }
 
-  private static int gone(Map<ReplicaSet, Integer> sizes) {
-    return sizes.entrySet().stream().mapToInt(entry -> Sets.replicas(entry.getKey()) - entry.getValue()).sum();
+  private static int scaledDown(Map<ReplicaSet, Integer> sizes) {
+    return sizes.entrySet().stream().mapToInt(entry -> ReplicaSets.replicas(entry.getKey()) - entry.getValue()).sum();
   }
 
   private static void shrink(Map<ReplicaSet, Integer> sizes, ReplicaSet set, int count) {
     if (count > 0) {
-      sizes.merge(set, Sets.replicas(set) - count, (size, _) -> size - count);
+      sizes.merge(set, ReplicaSets.replicas(set) - count, (size, _) -> size - count);
     }
   }
 }

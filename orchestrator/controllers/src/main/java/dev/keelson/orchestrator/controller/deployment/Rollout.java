@@ -22,8 +22,8 @@ record Rollout(Deployment deployment, Optional<ReplicaSet> newest, List<ReplicaS
   /** If several have the template, the oldest counts as the newest revision. */
   static Rollout of(Deployment deployment, List<ReplicaSet> sets) {
     var sorted = new ArrayList<>(sets);
-    sorted.sort(Sets.BY_AGE);
-    var newest = sorted.stream().filter(set -> NewReplicaSet.isOf(deployment, set)).findFirst();
+    sorted.sort(ReplicaSets.BY_AGE);
+    var newest = sorted.stream().filter(set -> NewReplicaSet.hasTemplateOf(deployment, set)).findFirst();
     newest.ifPresent(sorted::remove);
     return new Rollout(deployment, newest, sorted, false);
   }

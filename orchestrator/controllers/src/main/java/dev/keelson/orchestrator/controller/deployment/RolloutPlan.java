@@ -27,26 +27,26 @@ final class RolloutPlan {
   /** Whether this pass only scales: the Deployment is paused, or was scaled in mid-rollout. */
   static boolean onlyScales(Rollout rollout) {
     int wanted = rollout.bounds().replicas();
-    return rollout.isPaused() || Sets.active(rollout.all()).stream()
+    return rollout.isPaused() || ReplicaSets.active(rollout.all()).stream()
         .anyMatch(set -> Annotations.desired(set).orElse(wanted) != wanted);
   }
 
   private List<Step> steps() {
-    var amended = rollout.newest().map(this::amended).orElse(List.of());
+    var amended = rollout.newest().map(this::inheritanceSteps).orElse(List.of());
     if (!amended.isEmpty()) {
       return amended;
     }
     if (onlyScales(rollout)) {
       sizes.putAll(new Scaling(rollout).sizes());
       var steps = writes();
-      return rollout.isPaused() ? with(steps, Cleanup.steps(rollout)) : steps;
+      return rollout.isPaused() ? concat(steps, Cleanup.steps(rollout)) : steps;
     }
     return rollout.recreates() ? recreate() : roll();
   }
 
-  private List<Step> amended(ReplicaSet newest) {
+  private List<Step> inheritanceSteps(ReplicaSet newest) {
     var after = newest.copy();
-    NewReplicaSet.amend(rollout, after);
+    NewReplicaSet.syncInherited(rollout, after);
     return newest.sameAs(after) ? List.of() : List.of(new Step.Write(newest, after));
   }
 
@@ -55,8 +55,8 @@ final class RolloutPlan {
       return List.of(creation(RollingUpdate.newestSize(rollout, 0)));
     }
     var newest = rollout.newest().get();
-    int size = RollingUpdate.newestSize(rollout, Sets.replicas(newest));
-    if (size != Sets.replicas(newest)) {
+    int size = RollingUpdate.newestSize(rollout, ReplicaSets.replicas(newest));
+    if (size != ReplicaSets.replicas(newest)) {
       sizes.put(newest, size);
     } else {
       sizes.putAll(RollingUpdate.oldSizes(rollout));
@@ -66,17 +66,17 @@ final class RolloutPlan {
   }
 
   private List<Step> recreate() {
-    Sets.active(rollout.old()).forEach(set -> sizes.put(set, 0));
+    ReplicaSets.active(rollout.old()).forEach(set -> sizes.put(set, 0));
     if (!sizes.isEmpty()) {
       return writes();
     }
-    if (rollout.oldPodsRun() || Sets.sum(rollout.old(), ReplicaSetStatus::replicas) > 0) {
+    if (rollout.oldPodsRun() || ReplicaSets.sum(rollout.old(), ReplicaSetStatus::replicas) > 0) {
       return List.of();
     }
     if (rollout.newest().isEmpty()) {
       return List.of(creation(bounds.replicas()));
     }
-    if (Sets.replicas(rollout.newest().get()) != bounds.replicas()) {
+    if (ReplicaSets.replicas(rollout.newest().get()) != bounds.replicas()) {
       sizes.put(rollout.newest().get(), bounds.replicas());
     }
     var steps = writes();
@@ -99,7 +99,7 @@ final class RolloutPlan {
     sizes.forEach((set, size) -> {
       var after = set.copy();
       after.editSpec().setReplicas(size);
-      Annotations.scaledFor(after, bounds);
+      Annotations.putReplicaCounts(after, bounds);
       if (!set.sameAs(after)) {
         steps.add(new Step.Write(set, after));
       }
@@ -107,7 +107,7 @@ final class RolloutPlan {
     return steps;
   }
 
-  private static List<Step> with(List<Step> first, List<Step> second) {
+  private static List<Step> concat(List<Step> first, List<Step> second) {
     var all = new ArrayList<>(first);
     all.addAll(second);
     return all;

@@ -15,13 +15,13 @@ final class RolloutStatus {
   private RolloutStatus() {}
 
   /** Returns a copy of the current status, with the condition for pausing or resuming updated. */
-  static DeploymentStatus begin(Deployment deployment, Instant now) {
+  static DeploymentStatus withPausedCondition(Deployment deployment, Instant now) {
     var status = deployment.status().copy();
     var reason = DeploymentConditions.reason(status, DeploymentConditions.PROGRESSING);
     boolean paused = deployment.spec().paused();
     boolean reportedPaused = reason.equals("DeploymentPaused");
     // A rollout that exceeded its deadline is reported as such, even if it is paused.
-    if (!Progress.isMeasured(deployment) || reason.equals(Progress.TIMED_OUT) || paused == reportedPaused) {
+    if (!Progress.hasDeadline(deployment) || reason.equals(Progress.TIMED_OUT) || paused == reportedPaused) {
       return status;
     }
     DeploymentConditions.put(status, paused
@@ -35,22 +35,22 @@ final class RolloutStatus {
   }
 
   /** Updates the replica counts and the condition Available, and keeps the other conditions. */
-  static DeploymentStatus counted(Rollout rollout, DeploymentStatus begun, Instant now) {
+  static DeploymentStatus withCounts(Rollout rollout, DeploymentStatus baseStatus, Instant now) {
     var all = rollout.all();
-    int available = Sets.sum(all, ReplicaSetStatus::availableReplicas);
-    var status = begun.copy()
+    int available = ReplicaSets.sum(all, ReplicaSetStatus::availableReplicas);
+    var status = baseStatus.copy()
         .setObservedGeneration(rollout.deployment().metadata().generation())
-        .setReplicas(Sets.sum(all, ReplicaSetStatus::replicas))
+        .setReplicas(ReplicaSets.sum(all, ReplicaSetStatus::replicas))
         .setUpdatedReplicas(rollout.newest().map(set -> set.status().replicas()).orElse(0))
-        .setReadyReplicas(Sets.sum(all, ReplicaSetStatus::readyReplicas))
+        .setReadyReplicas(ReplicaSets.sum(all, ReplicaSetStatus::readyReplicas))
         .setAvailableReplicas(available)
-        .setUnavailableReplicas(Math.max(0, Sets.replicas(all) - available))
+        .setUnavailableReplicas(Math.max(0, ReplicaSets.replicas(all) - available))
         .omitEmpty();
     // The ReplicaSets lack this field if the API server drops it.
     if (status.hasTerminatingReplicas() || all.stream().anyMatch(set -> set.status().hasTerminatingReplicas())) {
-      status.setTerminatingReplicas(Sets.sum(all, each -> each.terminatingReplicas().orElse(0)));
+      status.setTerminatingReplicas(ReplicaSets.sum(all, each -> each.terminatingReplicas().orElse(0)));
     }
-    boolean enough = available >= rollout.bounds().leastAvailable();
+    boolean enough = available >= rollout.bounds().minAvailable();
     DeploymentConditions.put(status, enough
         ? new Condition(DeploymentConditions.AVAILABLE, "True", "MinimumReplicasAvailable",
             "Deployment has minimum availability.")
@@ -64,7 +64,7 @@ final class RolloutStatus {
     var failure = rollout.newest().stream().flatMap(set -> failure(set).stream()).findFirst()
         .or(() -> rollout.old().stream().flatMap(set -> failure(set).stream()).findFirst());
     failure.ifPresentOrElse(
-        condition -> DeploymentConditions.putForeign(status, condition),
+        condition -> DeploymentConditions.copyFromReplicaSet(status, condition),
         () -> Conditions.remove(status, DeploymentConditions.FAILURE));
   }
 

@@ -22,23 +22,23 @@ final class Scaling {
 
   /** Returns the new sizes, including unchanged ones of ReplicaSets whose annotations need an update. */
   Map<ReplicaSet, Integer> sizes() {
-    var only = onlyOne();
+    var only = activeOrLatest();
     if (only.isPresent()) {
-      return Sets.replicas(only.get()) == bounds.replicas() ? Map.of() : Map.of(only.get(), bounds.replicas());
+      return ReplicaSets.replicas(only.get()) == bounds.replicas() ? Map.of() : Map.of(only.get(), bounds.replicas());
     }
     if (rollout.newest().filter(this::isSaturated).isPresent()) {
       var none = new LinkedHashMap<ReplicaSet, Integer>();
-      Sets.active(rollout.old()).forEach(set -> none.put(set, 0));
+      ReplicaSets.active(rollout.old()).forEach(set -> none.put(set, 0));
       return none;
     }
     return rollout.recreates() ? Map.of() : proportional();
   }
 
   /** Returns the only ReplicaSet with pods, or the latest if none has any. Empty if several have pods. */
-  private Optional<ReplicaSet> onlyOne() {
-    var active = Sets.active(rollout.all());
+  private Optional<ReplicaSet> activeOrLatest() {
+    var active = ReplicaSets.active(rollout.all());
     return switch (active.size()) {
-      case 0 -> rollout.newest().or(() -> rollout.old().stream().max(Sets.BY_AGE));
+      case 0 -> rollout.newest().or(() -> rollout.old().stream().max(ReplicaSets.BY_AGE));
       case 1 -> Optional.of(active.getFirst());
       default -> Optional.empty();
     };
@@ -46,18 +46,18 @@ final class Scaling {
 
   private boolean isSaturated(ReplicaSet set) {
     int wanted = bounds.replicas();
-    return Sets.replicas(set) == wanted && Annotations.desired(set).orElse(-1) == wanted
-        && Sets.available(set) == wanted;
+    return ReplicaSets.replicas(set) == wanted && Annotations.desired(set).orElse(-1) == wanted
+        && ReplicaSets.available(set) == wanted;
   }
 
   private Map<ReplicaSet, Integer> proportional() {
-    int allowed = bounds.replicas() > 0 ? bounds.most() : 0;
-    int toAdd = allowed - Sets.replicas(rollout.all());
+    int allowed = bounds.replicas() > 0 ? bounds.maxPods() : 0;
+    int toAdd = allowed - ReplicaSets.replicas(rollout.all());
     int added = 0;
     var sizes = new LinkedHashMap<ReplicaSet, Integer>();
     for (var set : sorted(toAdd)) {
       int share = share(set, toAdd, added);
-      sizes.put(set, Sets.replicas(set) + share);
+      sizes.put(set, ReplicaSets.replicas(set) + share);
       added += share;
     }
     int leftOver = toAdd - added;
@@ -68,9 +68,9 @@ final class Scaling {
 
   /** Sorts by size, largest first. Ties go to the newer when scaling up, and to the older when scaling down. */
   private List<ReplicaSet> sorted(int toAdd) {
-    var largest = Comparator.<ReplicaSet>comparingInt(Sets::replicas).reversed();
-    return Sets.active(rollout.all()).stream()
-        .sorted(largest.thenComparing(toAdd > 0 ? Sets.BY_AGE.reversed() : Sets.BY_AGE))
+    var largest = Comparator.<ReplicaSet>comparingInt(ReplicaSets::replicas).reversed();
+    return ReplicaSets.active(rollout.all()).stream()
+        .sorted(largest.thenComparing(toAdd > 0 ? ReplicaSets.BY_AGE.reversed() : ReplicaSets.BY_AGE))
         .toList();
   }
 
@@ -84,14 +84,14 @@ final class Scaling {
 
   /** Returns the change in size that keeps the share that the ReplicaSet had when it was last scaled. */
   private int fraction(ReplicaSet set) {
-    int size = Sets.replicas(set);
+    int size = ReplicaSets.replicas(set);
     if (bounds.replicas() == 0) {
       return -size;
     }
-    int whole = Annotations.most(set).orElse(0);
+    int whole = Annotations.maxReplicas(set).orElse(0);
     if (whole == 0) {
       whole = rollout.deployment().status().replicas();
     }
-    return whole == 0 ? 0 : (int) Math.round((double) size * bounds.most() / whole) - size;
+    return whole == 0 ? 0 : (int) Math.round((double) size * bounds.maxPods() / whole) - size;
   }
 }

@@ -44,8 +44,8 @@ public final class ClaimReleaseController implements Controller {
   @Override
   public void watch(Sources sources) {
     sources.onEach(ResourceClaim.TYPE);
-    sources.on(Pod.TYPE, pod -> !PodClaims.any(pod) ? Stream.empty()
-        : Stream.concat(PodClaims.names(pod).values().stream().map(name -> beside(pod, name)),
+    sources.on(Pod.TYPE, pod -> !PodClaims.hasClaims(pod) ? Stream.empty()
+        : Stream.concat(PodClaims.names(pod).values().stream().map(name -> keyInNamespaceOf(pod, name)),
             claims.controlledBy(pod.uid()).stream().map(ObjectKey::of)));
   }
 
@@ -58,8 +58,8 @@ public final class ClaimReleaseController implements Controller {
     var consumers = claim.get().status().reservedFor().stream()
         .filter(consumer -> !isPod(consumer) || isActive(claim.get(), consumer)).toList();
     release(claim.get(), consumers);
-    if (consumers.isEmpty() && !claim.get().isDeleting() && isOfFinishedPod(claim.get())) {
-      client.deleteIfThere(ResourceClaim.TYPE, key, Deletion.usual().ifUid(claim.get().uid()));
+    if (consumers.isEmpty() && !claim.get().isDeleting() && isOwnedByFinishedPod(claim.get())) {
+      client.deleteIfExists(ResourceClaim.TYPE, key, Deletion.defaults().ifUid(claim.get().uid()));
     }
     return consumers.stream()
         .anyMatch(consumer -> isPod(consumer) && cached(claim.get(), consumer.name(), consumer.uid()).isEmpty())
@@ -95,26 +95,26 @@ public final class ClaimReleaseController implements Controller {
   /** Whether the pod is active. Asks the server if needed, since the scheduler may see a pod before this cache. */
   private boolean isActive(ResourceClaim claim, ResourceClaimConsumerReference consumer) {
     return cached(claim, consumer.name(), consumer.uid())
-        .or(() -> client.find(Pod.TYPE, beside(claim, consumer.name()))
+        .or(() -> client.find(Pod.TYPE, keyInNamespaceOf(claim, consumer.name()))
             .filter(pod -> pod.uid().equals(consumer.uid())))
         .filter(pod -> !isFinished(pod)).isPresent();
   }
 
   /** False if the pod no longer exists: the garbage collector then deletes the claim. */
-  private boolean isOfFinishedPod(ResourceClaim claim) {
+  private boolean isOwnedByFinishedPod(ResourceClaim claim) {
     return claim.controller().flatMap(owner -> cached(claim, owner.name(), owner.uid()))
         .filter(ClaimReleaseController::isFinished).isPresent();
   }
 
   private Optional<Pod> cached(ResourceClaim claim, String podName, String podUid) {
-    return pods.get(beside(claim, podName)).filter(pod -> pod.uid().equals(podUid));
+    return pods.get(keyInNamespaceOf(claim, podName)).filter(pod -> pod.uid().equals(podUid));
   }
 
   private static boolean isFinished(Pod pod) {
-    return PodPhases.isEnded(pod) || (pod.isDeleting() && pod.spec().nodeName().isEmpty());
+    return PodPhases.isTerminal(pod) || (pod.isDeleting() && pod.spec().nodeName().isEmpty());
   }
 
-  private static ObjectKey beside(ApiObject object, String name) {
+  private static ObjectKey keyInNamespaceOf(ApiObject object, String name) {
     return new ObjectKey(object.namespace(), name);
   }
 }

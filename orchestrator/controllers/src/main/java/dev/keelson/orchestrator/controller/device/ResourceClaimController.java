@@ -62,7 +62,8 @@ public final class ResourceClaimController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.on(Pod.TYPE, (_, after) -> after.filter(PodClaims::any).map(ObjectKey::of).ifPresent(sources::wake));
+    sources.on(Pod.TYPE, (_, after) -> after.filter(PodClaims::hasClaims).map(ObjectKey::of)
+        .ifPresent(sources::enqueue));
     sources.on(ResourceClaimTemplate.TYPE, template -> users(template, PodResourceClaim::resourceClaimTemplateName));
     sources.on(ResourceClaim.TYPE, claim -> OwnerReferences.controllerName(claim, Pod.TYPE)
         .filter(_ -> claim.metadata().annotations().containsKey(ENTRY_ANNOTATION))

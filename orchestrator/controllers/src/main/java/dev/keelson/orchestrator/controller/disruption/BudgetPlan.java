@@ -18,7 +18,7 @@ import java.util.Optional;
 /** Computes the status of a disruption budget (kubernetes' trySync). */
 final class BudgetPlan {
   /** An eviction expires if the pod is not deleted within this time (kubernetes' DeletionTimeout). */
-  private static final Duration EVICTION_MAX = Duration.ofMinutes(2);
+  private static final Duration DELETION_TIMEOUT = Duration.ofMinutes(2);
 
   private final PodDisruptionBudget budget;
   private final List<Pod> pods;
@@ -72,7 +72,7 @@ final class BudgetPlan {
   private int healthy() {
     return (int) pods.stream()
         .filter(pod -> !pod.isDeleting() && Pods.isReady(pod))
-        .filter(pod -> evictionEnds(pod).filter(end -> end.isAfter(now)).isEmpty())
+        .filter(pod -> evictionExpiry(pod).filter(end -> end.isAfter(now)).isEmpty())
         .count();
   }
 
@@ -80,17 +80,17 @@ final class BudgetPlan {
   private Map<String, Instant> evicted() {
     var evicted = new LinkedHashMap<String, Instant>();
     for (var pod : pods) {
-      if (!pod.isDeleting() && evictionEnds(pod).filter(end -> !end.isBefore(now)).isPresent()) {
+      if (!pod.isDeleting() && evictionExpiry(pod).filter(end -> !end.isBefore(now)).isPresent()) {
         evicted.put(pod.name(), evictedAt(pod).orElseThrow());
       }
     }
     return evicted;
   }
 
-  Optional<Duration> untilNextEnd() {
+  Optional<Duration> untilNextExpiry() {
     return pods.stream()
         .filter(pod -> !pod.isDeleting())
-        .flatMap(pod -> evictionEnds(pod).stream())
+        .flatMap(pod -> evictionExpiry(pod).stream())
         .map(end -> Duration.between(now, end))
         .filter(left -> !left.isNegative())
         .min(Duration::compareTo)
@@ -102,12 +102,12 @@ final class BudgetPlan {
   List<Pod> notDeleted() {
     return pods.stream()
         .filter(pod -> !pod.isDeleting())
-        .filter(pod -> evictionEnds(pod).filter(end -> end.isBefore(now)).isPresent())
+        .filter(pod -> evictionExpiry(pod).filter(end -> end.isBefore(now)).isPresent())
         .toList();
   }
 
-  private Optional<Instant> evictionEnds(Pod pod) {
-    return evictedAt(pod).map(at -> at.plus(EVICTION_MAX));
+  private Optional<Instant> evictionExpiry(Pod pod) {
+    return evictedAt(pod).map(at -> at.plus(DELETION_TIMEOUT));
   }
 
   private Optional<Instant> evictedAt(Pod pod) {

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.controller.disruption;
 
-import dev.keelson.orchestrator.client.discovery.ScaledKinds;
+import dev.keelson.orchestrator.client.discovery.ScaleClient;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
@@ -20,18 +20,18 @@ import java.util.stream.Stream;
 
 /** The controller of PodDisruptionBudgets. Runs on ControlLoop workers. */
 public final class DisruptionController implements Controller {
-  private static final Duration UNKNOWN_OWNER = Duration.ofSeconds(30);
+  private static final Duration UNKNOWN_OWNER_RETRY = Duration.ofSeconds(30);
 
   private final ControllerContext context;
   private final Lister<PodDisruptionBudget> budgets;
   private final Lister<Pod> pods;
-  private final Owners owners;
+  private final OwnerReplicas owners;
 
   public DisruptionController(ControllerContext context) {
     this.context = context;
     budgets = context.informers().of(PodDisruptionBudget.TYPE);
     pods = context.informers().of(Pod.TYPE);
-    owners = new Owners(context.informers(), new ScaledKinds(context.client()));
+    owners = new OwnerReplicas(context.informers(), new ScaleClient(context.client()));
   }
 
   @Override
@@ -42,10 +42,10 @@ public final class DisruptionController implements Controller {
   @Override
   public void watch(Sources sources) {
     sources.onEach(PodDisruptionBudget.TYPE);
-    sources.on(Pod.TYPE, this::protecting);
+    sources.on(Pod.TYPE, this::budgetsOf);
   }
 
-  private Stream<ObjectKey> protecting(Pod pod) {
+  private Stream<ObjectKey> budgetsOf(Pod pod) {
     return budgets.inNamespace(pod.namespace()).stream()
         .filter(budget -> DisruptionBudgets.protects(budget, pod))
         .map(ObjectKey::of);
@@ -65,15 +65,15 @@ public final class DisruptionController implements Controller {
     if (matching.isEmpty()) {
       recordEvent(budget, EventType.NORMAL, "NoPods", "No matching pods found");
     }
-    var sum = plan.needsOwners() ? owners.of(matching) : new Owners.Sum(0, false, Optional.empty());
+    var sum = plan.needsOwners() ? owners.of(matching) : new OwnerReplicas.Sum(0, false, Optional.empty());
     if (sum.unknown().isPresent()) {
       return fail(budget, sum.unknown().get());
     }
     if (sum.hasUnmanaged()) {
       recordUnmanaged(budget);
     }
-    write(budget, plan.status(sum.wanted()));
-    return plan.untilNextEnd().map(Outcome::checkAgainAfter).orElse(Outcome.SETTLED);
+    writeStatus(budget, plan.status(sum.wanted()));
+    return plan.untilNextExpiry().map(Outcome::checkAgainAfter).orElse(Outcome.SETTLED);
   }
 
   private void recordUnmanaged(PodDisruptionBudget budget) {
@@ -89,21 +89,21 @@ public final class DisruptionController implements Controller {
   }
 
   /** Allows no disruptions, because the expected number of pods is unknown. */
-  private Outcome fail(PodDisruptionBudget budget, String why) {
+  private Outcome fail(PodDisruptionBudget budget, String cause) {
     recordEvent(budget, EventType.WARNING, "CalculateExpectedPodCountFailed",
-        "Failed to calculate the number of expected pods: " + why);
+        "Failed to calculate the number of expected pods: " + cause);
     var status = budget.status().copy();
-    DisruptionBudgets.putFailure(status, why, context.clock().instant());
-    write(budget, status);
+    DisruptionBudgets.putFailure(status, cause, context.clock().instant());
+    writeStatus(budget, status);
     // The informer may have received the pods before their owner.
-    return Outcome.checkAgainAfter(UNKNOWN_OWNER);
+    return Outcome.checkAgainAfter(UNKNOWN_OWNER_RETRY);
   }
 
-  private void recordEvent(ApiObject about, EventType type, String reason, String message) {
-    context.events().record(about, type, reason, message);
+  private void recordEvent(ApiObject involved, EventType type, String reason, String message) {
+    context.events().record(involved, type, reason, message);
   }
 
-  private void write(PodDisruptionBudget budget, PodDisruptionBudgetStatus status) {
+  private void writeStatus(PodDisruptionBudget budget, PodDisruptionBudgetStatus status) {
     if (!budget.status().sameAs(status)) {
       context.client().updateStatus(PodDisruptionBudget.TYPE, budget.copy().setStatus(status));
     }

@@ -45,12 +45,12 @@ public final class StaleDisruptionController implements Controller {
   @Override
   public void watch(Sources sources) {
     sources.on(Pod.TYPE, (_, after) ->
-        after.filter(pod -> since(pod).isPresent()).map(ObjectKey::of).ifPresent(sources::wake));
+        after.filter(pod -> conditionSetAt(pod).isPresent()).map(ObjectKey::of).ifPresent(sources::enqueue));
   }
 
   /** Returns when the condition was set, if the pod is still running and not being deleted. */
-  private static Optional<Instant> since(Pod pod) {
-    return pod.isDeleting() || PodPhases.isEnded(pod)
+  private static Optional<Instant> conditionSetAt(Pod pod) {
+    return pod.isDeleting() || PodPhases.isTerminal(pod)
         ? Optional.empty()
         : pod.status().condition(CONDITION)
             .filter(condition -> condition.isTrue() && !condition.reason().equals(BY_KUBELET))
@@ -60,7 +60,7 @@ public final class StaleDisruptionController implements Controller {
   @Override
   public Outcome reconcile(ObjectKey key) {
     var pod = pods.get(key);
-    var since = pod.flatMap(StaleDisruptionController::since);
+    var since = pod.flatMap(StaleDisruptionController::conditionSetAt);
     if (pod.isEmpty() || since.isEmpty()) {
       return Outcome.SETTLED;
     }
@@ -73,7 +73,7 @@ public final class StaleDisruptionController implements Controller {
     body.editMetadata().setUid(pod.get().uid())
         .setResourceVersion(pod.get().metadata().resourceVersion());
     var condition = PodCondition.empty().setType(CONDITION).setStatus("False").setLastTransitionTime(clock.instant());
-    Conditions.observe(condition, pod.get());
+    Conditions.stampGeneration(condition, pod.get());
     body.editStatus().setConditions(List.of(condition));
     client.patch(Pod.TYPE, key, Patch.strategic(body).status());
     return Outcome.SETTLED;

@@ -60,8 +60,8 @@ public final class ClusterDnsController implements Controller {
     sources.on(Service.TYPE, ClusterDnsController::keyFor);
     sources.on(EndpointSlice.TYPE, ClusterDnsController::keyFor);
     sources.on(Node.TYPE, (before, after) -> {
-      if (!inputs(before).equals(inputs(after))) {
-        sources.wake(KUBE_DNS);
+      if (!relevantFields(before).equals(relevantFields(after))) {
+        sources.enqueue(KUBE_DNS);
       }
     });
   }
@@ -71,7 +71,7 @@ public final class ClusterDnsController implements Controller {
   }
 
   /** Returns the fields that matter here. A hollow node equals a missing one, so thousands of them cause no work. */
-  private static List<Object> inputs(Optional<Node> node) {
+  private static List<Object> relevantFields(Optional<Node> node) {
     return List.of(node.filter(KubeletNodes::hasKubelet).isPresent(),
         node.map(ClusterDnsController::agentAddresses).orElse(List.of()));
   }
@@ -98,9 +98,9 @@ public final class ClusterDnsController implements Controller {
         .filter(agent -> IpSyntax.isV6(agent) == IpSyntax.isV6(dns))).distinct().sorted().limit(AGENTS_MAX).toList();
     if (agents.isEmpty()) { // The garbage collector deletes the slice.
       services.get(NodeDnsService.KEY).filter(NodeDnsService::isOurs).ifPresent(service ->
-          client.deleteIfThere(Service.TYPE, NodeDnsService.KEY, Deletion.background().ifUid(service.uid())));
+          client.deleteIfExists(Service.TYPE, NodeDnsService.KEY, Deletion.background().ifUid(service.uid())));
     } else {
-      share(address.orElseThrow(), agents);
+      syncNodeDnsService(address.orElseThrow(), agents);
     }
     return Outcome.SETTLED;
   }
@@ -116,13 +116,13 @@ public final class ClusterDnsController implements Controller {
       body.editMetadata().setUid(reservation.uid()).editLabels().putNull(PROXY_LABEL);
       client.patch(Service.TYPE, KUBE_DNS, Patch.merge(body));
     } else {
-      client.deleteIfThere(Service.TYPE, KUBE_DNS,
-          Deletion.usual().ifVersion(reservation.metadata().resourceVersion()));
+      client.deleteIfExists(Service.TYPE, KUBE_DNS,
+          Deletion.defaults().ifVersion(reservation.metadata().resourceVersion()));
     }
   }
 
   /** Creates or updates the Service and its slice. Each write enqueues the key for the next step. */
-  private void share(String address, List<String> agents) {
+  private void syncNodeDnsService(String address, List<String> agents) {
     var key = NodeDnsService.KEY;
     var service = services.get(key);
     if (service.isEmpty()) {

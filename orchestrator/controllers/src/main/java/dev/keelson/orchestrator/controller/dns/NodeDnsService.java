@@ -37,7 +37,7 @@ final class NodeDnsService {
   }
 
   static Service service(String dnsAddress) {
-    return Service.empty().setMetadata(named()).setSpec(ServiceSpec.empty()
+    return Service.empty().setMetadata(newMetadata()).setSpec(ServiceSpec.empty()
         .setType(ServiceType.LOAD_BALANCER).setLoadBalancerClass(CLASS).setAllocateLoadBalancerNodePorts(false)
         .setIpFamilies(List.of(IpSyntax.isV6(dnsAddress) ? IPFamily.IPV6 : IPFamily.IPV4))
         .setPorts(List.of(ServicePort.empty().setName("dns").setProtocol(Protocol.UDP).setPort(53),
@@ -51,7 +51,7 @@ final class NodeDnsService {
   }
 
   static EndpointSlice slice(Service service, List<String> agents) {
-    var metadata = named();
+    var metadata = newMetadata();
     metadata.editLabels().put("kubernetes.io/service-name", KEY.name());
     metadata.editLabels().put("endpointslice.kubernetes.io/managed-by", OWNER);
     metadata.editOwnerReferences()
@@ -64,7 +64,7 @@ final class NodeDnsService {
             .setConditions(EndpointConditions.empty().setReady(true))).toList());
   }
 
-  private static ObjectMeta named() {
+  private static ObjectMeta newMetadata() {
     return ObjectMeta.empty().setNamespace(KEY.namespace()).setName(KEY.name());
   }
 }

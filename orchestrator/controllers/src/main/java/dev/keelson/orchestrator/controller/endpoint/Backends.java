@@ -19,7 +19,7 @@ final class Backends {
   private Backends() {}
 
   /** Whether the service's endpoints come from its selector. */
-  static boolean isSelecting(Service service) {
+  static boolean usesSelector(Service service) {
     return !service.spec().selector().isEmpty() && service.spec().type() != ServiceType.EXTERNAL_NAME;
   }
 
@@ -30,14 +30,14 @@ final class Backends {
   }
 
   static Stream<ObjectKey> servicesOf(Pod pod, Lister<Service> services) {
-    return services.selecting(pod.namespace(), pod.metadata().labels()).stream().filter(Backends::isSelecting)
+    return services.selecting(pod.namespace(), pod.metadata().labels()).stream().filter(Backends::usesSelector)
         .map(ObjectKey::of);
   }
 
   /** Whether the pod belongs in the endpoints, ready or not. */
-  static boolean isServing(Pod pod, boolean alsoTerminating) {
-    boolean addressed = !pod.status().podIP().isEmpty() || !pod.status().podIPs().isEmpty();
-    return !PodPhases.isEnded(pod) && addressed && (alsoTerminating || !pod.isDeleting());
+  static boolean canBeEndpoint(Pod pod, boolean alsoTerminating) {
+    boolean hasIp = !pod.status().podIP().isEmpty() || !pod.status().podIPs().isEmpty();
+    return !PodPhases.isTerminal(pod) && hasIp && (alsoTerminating || !pod.isDeleting());
   }
 
   static boolean publishesUnready(Service service) {
@@ -59,7 +59,7 @@ final class Backends {
   }
 
   /** The parts of a pod that matter for services. */
-  static List<Object> traits(Pod pod) {
+  static List<Object> relevantFields(Pod pod) {
     var status = pod.status();
     var spec = pod.spec();
     return List.of(pod.metadata().labels().json(), pod.metadata().deletionTimestampText(), status.phaseText(),

@@ -3,9 +3,9 @@ package dev.keelson.orchestrator.controller.endpoint;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
-import dev.keelson.orchestrator.controller.Gathering;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.controller.UpdateBatcher;
 import dev.keelson.orchestrator.controller.endpoint.SlicePlan.Writes;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Node;
@@ -31,17 +31,17 @@ public final class EndpointSliceController implements Controller {
 
   private final Lister<Service> services;
   private final Lister<Pod> pods;
-  private final Gathering gathering;
+  private final UpdateBatcher batcher;
   private final Lister<Node> nodes;
   private final ServiceHints hints;
   private final SliceWriter slices;
   /** The Services whose hints depend on all nodes. */
-  private final Set<ObjectKey> automatic = ConcurrentHashMap.newKeySet();
+  private final Set<ObjectKey> topologyAware = ConcurrentHashMap.newKeySet();
 
   public EndpointSliceController(ControllerContext context) {
     this.services = context.informers().of(Service.TYPE);
     this.pods = context.informers().of(Pod.TYPE);
-    this.gathering = new Gathering(context.clock());
+    this.batcher = new UpdateBatcher(context.clock());
     this.nodes = context.informers().of(Node.TYPE);
     this.hints = new ServiceHints(nodes::all, context.events());
     this.slices = new SliceWriter(context.client(), context.informers().of(EndpointSlice.TYPE), context.clock(), NAME);
@@ -56,23 +56,23 @@ public final class EndpointSliceController implements Controller {
   public void watch(Sources sources) {
     sources.on(Service.TYPE, (before, after) -> {
       var key = ObjectKey.of(after.or(() -> before).orElseThrow());
-      if (after.filter(ServiceHints::isAutomatic).isPresent()) {
-        automatic.add(key);
+      if (after.filter(ServiceHints::isTopologyAware).isPresent()) {
+        topologyAware.add(key);
       } else {
-        automatic.remove(key);
+        topologyAware.remove(key);
       }
-      sources.wake(key);
+      sources.enqueue(key);
     });
-    sources.on(Pod.TYPE, new PodListener(sources, services, gathering, true));
-    gathering.on(sources, EndpointSlice.TYPE, slice -> slices.isManaged(slice)
+    sources.on(Pod.TYPE, new PodListener(sources, services, batcher, true));
+    batcher.on(sources, EndpointSlice.TYPE, slice -> slices.isManaged(slice)
         ? Stream.of(new ObjectKey(slice.namespace(), SliceWriter.serviceName(slice))) : Stream.empty());
     sources.on(Node.TYPE, (before, after) -> {
       if (!before.map(SliceEndpoints::zone).equals(after.map(SliceEndpoints::zone))) {
         Stream.of(before, after).flatMap(Optional::stream).flatMap(this::servicesOn).distinct()
-            .forEach(sources::wake);
+            .forEach(sources::enqueue);
       }
-      if (!before.map(ZoneShares::traits).equals(after.map(ZoneShares::traits))) {
-        automatic.forEach(sources::wake);
+      if (!before.map(ZoneShares::relevantFields).equals(after.map(ZoneShares::relevantFields))) {
+        topologyAware.forEach(sources::enqueue);
       }
     });
   }
@@ -89,18 +89,18 @@ public final class EndpointSliceController implements Controller {
       slices.forget(key);
       return Outcome.SETTLED;
     }
-    if (!Backends.isSelecting(service.get()) || service.get().isDeleting()) {
+    if (!Backends.usesSelector(service.get()) || service.get().isDeleting()) {
       return Outcome.SETTLED;
     }
     if (!slices.isUpToDate(key)) {
       return Outcome.checkAgainAfter(CACHE_RECHECK);
     }
-    write(key, service.get());
+    syncSlices(key, service.get());
     return Outcome.SETTLED;
   }
 
-  private void write(ObjectKey key, Service service) {
-    var form = SliceForm.of(service, NAME, Backends.isHeadless(service));
+  private void syncSlices(ObjectKey key, Service service) {
+    var template = SliceTemplate.of(service, NAME, Backends.isHeadless(service));
     var selected = Backends.selected(service, pods).stream().filter(pod -> hasNode(service, pod)).toList();
     var existing = slices.of(key);
     var families = Family.of(service);
@@ -113,7 +113,7 @@ public final class EndpointSliceController implements Controller {
       var desired = SliceEndpoints.of(service, selected, family, this::zone);
       hints.put(service, family, desired.values().stream().flatMap(List::stream).toList(), own);
       slices.write(key,
-          dated(SlicePlan.of(form, family, ENDPOINTS_PER_SLICE_MAX, desired, own), service, selected));
+          stampTriggerTime(SlicePlan.of(template, family, ENDPOINTS_PER_SLICE_MAX, desired, own), service, selected));
     }
   }
 
@@ -126,9 +126,9 @@ public final class EndpointSliceController implements Controller {
     return nodes.get(ObjectKey.of(node)).map(SliceEndpoints::zone).orElse("");
   }
 
-  private static Writes dated(Writes writes, Service service, List<Pod> pods) {
+  private static Writes stampTriggerTime(Writes writes, Service service, List<Pod> pods) {
     Stream.concat(writes.creates().stream(), writes.updates().stream())
-        .forEach(slice -> TriggerTime.write(slice, service, pods));
+        .forEach(slice -> TriggerTime.annotate(slice, service, pods));
     return writes;
   }
 }

@@ -5,9 +5,9 @@ import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
-import dev.keelson.orchestrator.controller.Gathering;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.controller.UpdateBatcher;
 import dev.keelson.orchestrator.controller.endpoint.EndpointsPlan.Subsets;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Refusal;
@@ -25,14 +25,14 @@ public final class EndpointsController implements Controller {
   private final ApiClient client;
   private final Lister<Service> services;
   private final Lister<Pod> pods;
-  private final Gathering gathering;
+  private final UpdateBatcher batcher;
   private final Lister<Endpoints> endpoints;
 
   public EndpointsController(ControllerContext context) {
     this.client = context.client();
     this.services = context.informers().of(Service.TYPE);
     this.pods = context.informers().of(Pod.TYPE);
-    this.gathering = new Gathering(context.clock());
+    this.batcher = new UpdateBatcher(context.clock());
     this.endpoints = context.informers().of(Endpoints.TYPE);
   }
 
@@ -46,9 +46,9 @@ public final class EndpointsController implements Controller {
     sources.onEach(Service.TYPE);
     // Endpoints without a service belong to somebody else, unless their service was deleted while this controller was
     // not running.
-    gathering.on(sources, Endpoints.TYPE, object -> Stream.of(ObjectKey.of(object))
-        .filter(key -> services.get(key).isPresent() || TriggerTime.isOn(object)));
-    sources.on(Pod.TYPE, new PodListener(sources, services, gathering, false));
+    batcher.on(sources, Endpoints.TYPE, object -> Stream.of(ObjectKey.of(object))
+        .filter(key -> services.get(key).isPresent() || TriggerTime.isAnnotated(object)));
+    sources.on(Pod.TYPE, new PodListener(sources, services, batcher, false));
   }
 
   @Override
@@ -56,24 +56,24 @@ public final class EndpointsController implements Controller {
     var service = services.get(key);
     if (service.isEmpty()) {
       endpoints.get(key).ifPresent(_ -> delete(key));
-    } else if (Backends.isSelecting(service.get())) {
-      write(key, service.get());
+    } else if (Backends.usesSelector(service.get())) {
+      syncEndpoints(key, service.get());
     }
     return Outcome.SETTLED;
   }
 
   private void delete(ObjectKey key) {
-    client.deleteIfThere(Endpoints.TYPE, key, Deletion.background());
+    client.deleteIfExists(Endpoints.TYPE, key, Deletion.background());
   }
 
-  private void write(ObjectKey key, Service service) {
+  private void syncEndpoints(ObjectKey key, Service service) {
     var selected = Backends.selected(service, pods);
     var current = endpoints.get(key);
     var desired = desired(current.orElse(Endpoints.ABSENT).copy(), service, EndpointsPlan.subsets(service, selected));
     if (current.isPresent() && desired.sameAs(current.get())) {
       return;
     }
-    TriggerTime.write(desired, service, selected);
+    TriggerTime.annotate(desired, service, selected);
     if (current.isPresent()) {
       client.update(Endpoints.TYPE, desired);
     } else {

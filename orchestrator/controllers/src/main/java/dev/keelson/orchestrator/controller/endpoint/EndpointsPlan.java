@@ -21,7 +21,7 @@ final class EndpointsPlan {
   static final int ADDRESSES_MAX = 1_000;
 
   /** The placeholder port for a headless service without ports. */
-  private static final PortNumber NO_PORT = new PortNumber("", -1, "", "");
+  private static final ResolvedPort NO_PORT = new ResolvedPort("", -1, "", "");
 
   /** The subsets, and whether addresses above the limit were dropped. */
   record Subsets(List<EndpointSubset> items, boolean truncated) {}
@@ -40,24 +40,24 @@ final class EndpointsPlan {
   static Subsets subsets(Service service, List<Pod> pods) {
     boolean unready = Backends.publishesUnready(service);
     var family = Family.of(service).getFirst();
-    var byPort = new TreeMap<PortNumber, NavigableSet<Address>>();
+    var byPort = new TreeMap<ResolvedPort, NavigableSet<Address>>();
     var entries = new LinkedHashMap<Address, EndpointAddress>();
     for (var pod : pods) {
-      var ip = Backends.isServing(pod, unready) ? family.address(pod).orElse("") : "";
+      var ip = Backends.canBeEndpoint(pod, unready) ? family.address(pod).orElse("") : "";
       if (!ip.isEmpty()) {
         var address = new Address(ip, pod.uid(), unready || Pods.isReady(pod));
         entries.put(address, address(ip, pod, service));
         ports(service, pod).forEach(port -> byPort.computeIfAbsent(port, _ -> new TreeSet<>()).add(address));
       }
     }
-    var byAddresses = new LinkedHashMap<NavigableSet<Address>, List<PortNumber>>();
+    var byAddresses = new LinkedHashMap<NavigableSet<Address>, List<ResolvedPort>>();
     byPort.forEach((port, addresses) -> byAddresses.computeIfAbsent(addresses, _ -> new ArrayList<>()).add(port));
     return new Subsets(limited(byAddresses, entries), count(byAddresses.keySet()) > ADDRESSES_MAX);
   }
 
-  private static List<PortNumber> ports(Service service, Pod pod) {
+  private static List<ResolvedPort> ports(Service service, Pod pod) {
     boolean portless = service.spec().ports().isEmpty() && Backends.isHeadless(service);
-    return portless ? List.of(NO_PORT) : PortNumber.of(service, pod);
+    return portless ? List.of(NO_PORT) : ResolvedPort.of(service, pod);
   }
 
   private static EndpointAddress address(String ip, Pod pod, Service service) {
@@ -73,7 +73,7 @@ final class EndpointsPlan {
   }
 
   private static List<EndpointSubset> limited(
-      Map<NavigableSet<Address>, List<PortNumber>> subsets, Map<Address, EndpointAddress> addresses) {
+      Map<NavigableSet<Address>, List<ResolvedPort>> subsets, Map<Address, EndpointAddress> addresses) {
     var items = new ArrayList<EndpointSubset>();
     int ready = subsets.keySet().stream().mapToInt(set -> (int) set.stream().filter(Address::ready).count()).sum();
     // Ready addresses have priority within the limit.
@@ -98,7 +98,7 @@ final class EndpointsPlan {
     return items;
   }
 
-  private static EndpointPort port(PortNumber from) {
+  private static EndpointPort port(ResolvedPort from) {
     var port = EndpointPort.empty().setName(from.name()).setPort(from.number()).setProtocolText(from.protocol());
     return (from.appProtocol().isEmpty() ? port : port.setAppProtocol(from.appProtocol())).omitEmpty();
   }

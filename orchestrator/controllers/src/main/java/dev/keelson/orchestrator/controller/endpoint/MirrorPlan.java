@@ -26,12 +26,12 @@ final class MirrorPlan {
     return !endpoints.label(SKIP).equals("true") && !endpoints.metadata().annotations().containsKey(LEADER);
   }
 
-  static Map<NavigableSet<PortNumber>, List<Endpoint>> endpoints(Endpoints endpoints, Family family) {
-    var all = new LinkedHashMap<NavigableSet<PortNumber>, List<Endpoint>>();
+  static Map<NavigableSet<ResolvedPort>, List<Endpoint>> endpoints(Endpoints endpoints, Family family) {
+    var all = new LinkedHashMap<NavigableSet<ResolvedPort>, List<Endpoint>>();
     for (var subset : endpoints.subsets()) {
-      var ports = new TreeSet<PortNumber>();
-      subset.ports().forEach(port -> ports.add(new PortNumber(port.name(),
-          port.port(), PortNumber.orTcp(port.protocolText()), port.appProtocol().orElse(""))));
+      var ports = new TreeSet<ResolvedPort>();
+      subset.ports().forEach(port -> ports.add(new ResolvedPort(port.name(),
+          port.port(), ResolvedPort.orTcp(port.protocolText()), port.appProtocol().orElse(""))));
       var found = new ArrayList<Endpoint>();
       subset.addresses().forEach(address -> add(found, address, family, true));
       subset.notReadyAddresses().forEach(address -> add(found, address, family, false));

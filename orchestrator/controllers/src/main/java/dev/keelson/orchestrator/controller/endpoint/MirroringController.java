@@ -56,17 +56,17 @@ public final class MirroringController implements Controller {
       slices.forget(key);
       return Outcome.SETTLED;
     }
-    var form = SliceForm.of(source.get(), NAME, false);
+    var template = SliceTemplate.of(source.get(), NAME, false);
     for (var family : Family.values()) {
-      slices.write(key, writes(form, family, source.get(), existing));
+      slices.write(key, writes(template, family, source.get(), existing));
     }
     return Outcome.SETTLED;
   }
 
-  private static Writes writes(SliceForm form, Family family, Endpoints source, List<EndpointSlice> existing) {
+  private static Writes writes(SliceTemplate template, Family family, Endpoints source, List<EndpointSlice> existing) {
     var own = existing.stream().filter(slice -> slice.addressType() == family.addressType()).toList();
     var desired = MirrorPlan.endpoints(source, family);
     return desired.isEmpty() ? new Writes(List.of(), List.of(), own)
-        : SlicePlan.of(form, family, ENDPOINTS_PER_SLICE_MAX, desired, own);
+        : SlicePlan.of(template, family, ENDPOINTS_PER_SLICE_MAX, desired, own);
   }
 }

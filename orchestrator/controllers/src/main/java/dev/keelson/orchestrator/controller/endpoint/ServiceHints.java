@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /** Sets the hints for services whose clients should use endpoints in the same zone or node. kube-proxy follows them. */
 final class ServiceHints {
-  private static final Set<String> CLOSE = Set.of("PreferClose", "PreferSameZone", "PreferSameNode");
+  private static final Set<String> PREFER_CLOSE_MODES = Set.of("PreferClose", "PreferSameZone", "PreferSameNode");
 
   private final Supplier<List<Node>> nodes;
   private final EventRecorder events;
@@ -24,7 +24,7 @@ final class ServiceHints {
   }
 
   /** Reads both annotations; the older one takes precedence. */
-  static boolean isAutomatic(Service service) {
+  static boolean isTopologyAware(Service service) {
     var annotations = service.metadata().annotations();
     return annotations.find("service.kubernetes.io/topology-aware-hints")
         .orElse(annotations.getOrZero("service.kubernetes.io/topology-mode")).matches("[Aa]uto");
@@ -39,10 +39,10 @@ final class ServiceHints {
   void put(Service service, Family family, List<Endpoint> endpoints, List<EndpointSlice> existing) {
     var ready = endpoints.stream().filter(each -> each.conditions().ready().orElse(false)).toList();
     var distribution = service.spec().trafficDistribution().orElse("");
-    if (isAutomatic(service)) {
+    if (isTopologyAware(service)) {
       var problem = ZoneHints.put(ready, ZoneShares.of(nodes.get()));
       recordEvent(service, ", addressType: " + family.addressType(), problem.orElse(""), isHinted(existing));
-    } else if (CLOSE.contains(distribution)) {
+    } else if (PREFER_CLOSE_MODES.contains(distribution)) {
       ready.forEach(endpoint -> {
         endpoint.zone().ifPresent(zone -> ZoneHints.assign(endpoint, zone));
         if (distribution.equals("PreferSameNode")) {
@@ -57,10 +57,10 @@ final class ServiceHints {
     return slices.stream().flatMap(slice -> slice.endpoints().stream()).anyMatch(Endpoint::hasHints);
   }
 
-  private void recordEvent(Service service, String family, String problem, boolean before) {
+  private void recordEvent(Service service, String family, String problem, boolean hadHints) {
     if (!problem.isEmpty()) {
       events.record(service, EventType.WARNING, "TopologyAwareHintsDisabled", problem + family);
-    } else if (!before) {
+    } else if (!hadHints) {
       events.record(service, EventType.NORMAL, "TopologyAwareHintsEnabled",
           "Topology Aware Hints has been enabled" + family);
     }

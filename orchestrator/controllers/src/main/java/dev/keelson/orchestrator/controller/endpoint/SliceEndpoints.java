@@ -25,12 +25,12 @@ final class SliceEndpoints {
    *
    * @param zones returns the zone for a node name; empty if the node has none
    */
-  static Map<NavigableSet<PortNumber>, List<Endpoint>> of(
+  static Map<NavigableSet<ResolvedPort>, List<Endpoint>> of(
       Service service, List<Pod> pods, Family family, Function<String, String> zones) {
-    var all = new LinkedHashMap<NavigableSet<PortNumber>, List<Endpoint>>();
+    var all = new LinkedHashMap<NavigableSet<ResolvedPort>, List<Endpoint>>();
     for (var pod : pods) {
-      if (Backends.isServing(pod, true)) {
-        var ports = new TreeSet<>(PortNumber.of(service, pod));
+      if (Backends.canBeEndpoint(pod, true)) {
+        var ports = new TreeSet<>(ResolvedPort.of(service, pod));
         family.address(pod).ifPresent(address -> all.computeIfAbsent(ports, _ -> new ArrayList<>())
             .add(endpoint(service, pod, address, zones)));
       }

@@ -29,7 +29,7 @@ final class SliceExpectations {
     this.clock = clock;
   }
 
-  void await(ObjectKey owner, EndpointSlice written) {
+  void expect(ObjectKey owner, EndpointSlice written) {
     byOwner.computeIfAbsent(owner, _ -> new ConcurrentHashMap<>())
         .put(ObjectKey.of(written), new PendingWrite(version(written), clock.instant()));
   }

@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * anyway, then to one with space for all the rest, then to new slices. One controller worker uses an instance, once.
  */
 final class SlicePlan {
-  private final SliceForm form;
+  private final SliceTemplate template;
   private final Family family;
   private final int endpointsMax;
   private final List<EndpointSlice> creates = new ArrayList<>();
@@ -36,8 +36,8 @@ final class SlicePlan {
     }
   }
 
-  private SlicePlan(SliceForm form, Family family, int endpointsMax) {
-    this.form = form;
+  private SlicePlan(SliceTemplate template, Family family, int endpointsMax) {
+    this.template = template;
     this.family = family;
     this.endpointsMax = endpointsMax;
   }
@@ -48,12 +48,12 @@ final class SlicePlan {
    * @param desired the endpoints, grouped by their set of ports
    * @param existing the slices of the family; any with another owner are deleted
    */
-  static Writes of(SliceForm form, Family family, int endpointsMax,
-      Map<NavigableSet<PortNumber>, List<Endpoint>> desired, Collection<EndpointSlice> existing) {
-    var plan = new SlicePlan(form, family, endpointsMax);
-    var byPorts = new HashMap<NavigableSet<PortNumber>, List<EndpointSlice>>();
+  static Writes of(SliceTemplate template, Family family, int endpointsMax,
+      Map<NavigableSet<ResolvedPort>, List<Endpoint>> desired, Collection<EndpointSlice> existing) {
+    var plan = new SlicePlan(template, family, endpointsMax);
+    var byPorts = new HashMap<NavigableSet<ResolvedPort>, List<EndpointSlice>>();
     for (var slice : existing.stream().sorted(Comparator.comparing(EndpointSlice::name)).toList()) {
-      if (form.owns(slice)) {
+      if (template.owns(slice)) {
         byPorts.computeIfAbsent(ports(slice), _ -> new ArrayList<>()).add(slice);
       } else {
         plan.deletes.add(slice);
@@ -67,30 +67,30 @@ final class SlicePlan {
       }
     });
     if (existing.size() == plan.deletes.size() && plan.creates.isEmpty()) {
-      plan.hold();
+      plan.keepPlaceholder();
     }
     plan.reuse();
     return new Writes(plan.creates, plan.updates, plan.deletes);
   }
 
   /** Keeps an empty placeholder slice, which shows that a service without endpoints has been reconciled. */
-  private void hold() {
-    var placeholder = form.slice(family, List.of());
-    var there = deletes.stream().filter(slice -> form.owns(slice) && form.hasLabels(slice)
+  private void keepPlaceholder() {
+    var placeholder = template.newSlice(family, List.of());
+    var reusable = deletes.stream().filter(slice -> template.owns(slice) && template.hasLabels(slice)
         && slice.endpoints().isEmpty() && slice.ports().isEmpty()).findFirst();
-    there.ifPresentOrElse(deletes::remove, () -> creates.add(placeholder));
+    reusable.ifPresentOrElse(deletes::remove, () -> creates.add(placeholder));
   }
 
   /** Turns pairs of a deletion and a creation into updates. */
   private void reuse() {
-    var going = deletes.iterator();
-    while (going.hasNext() && !creates.isEmpty()) {
-      var old = going.next();
-      if (form.owns(old)) {
-        going.remove();
+    var toDelete = deletes.iterator();
+    while (toDelete.hasNext() && !creates.isEmpty()) {
+      var old = toDelete.next();
+      if (template.owns(old)) {
+        toDelete.remove();
         var slice = creates.removeLast();
         var changed = old.copy();
-        changed.editMetadata().setLabels(form.labels());
+        changed.editMetadata().setLabels(template.labels());
         changed.setEndpoints(slice.endpoints());
         changed.setPorts(slice.ports());
         updates.add(changed);
@@ -98,17 +98,17 @@ final class SlicePlan {
     }
   }
 
-  private void reconcile(NavigableSet<PortNumber> ports, List<Endpoint> desired, List<EndpointSlice> slices) {
+  private void reconcile(NavigableSet<ResolvedPort> ports, List<Endpoint> desired, List<EndpointSlice> slices) {
     SequencedMap<String, Endpoint> missing = new LinkedHashMap<>();
     desired.forEach(endpoint -> missing.put(identity(endpoint), endpoint));
     var changed = new ArrayList<EndpointSlice>();
     var unchanged = new ArrayList<EndpointSlice>();
     for (var slice : slices) {
-      var kept = kept(slice, missing);
+      var kept = withDesiredEndpoints(slice, missing);
       boolean same = Trees.same(slice.endpoints().json(), kept.endpoints().json());
       if (!same && kept.endpoints().isEmpty()) {
         deletes.add(slice);
-      } else if (same && form.hasLabels(slice)) {
+      } else if (same && template.hasLabels(slice)) {
         unchanged.add(slice);
       } else {
         changed.add(kept);
@@ -121,9 +121,9 @@ final class SlicePlan {
   }
 
   /** Returns a copy with only the still desired endpoints, updated, and removes them from {@code missing}. */
-  private EndpointSlice kept(EndpointSlice slice, Map<String, Endpoint> missing) {
+  private EndpointSlice withDesiredEndpoints(EndpointSlice slice, Map<String, Endpoint> missing) {
     var kept = slice.copy();
-    kept.editMetadata().setLabels(form.labels());
+    kept.editMetadata().setLabels(template.labels());
     var endpoints = kept.setEndpoints(List.of()).editEndpoints();
     for (var endpoint : slice.endpoints()) {
       var wanted = missing.remove(identity(endpoint));
@@ -135,13 +135,13 @@ final class SlicePlan {
   }
 
   private void place(
-      NavigableSet<PortNumber> ports, SequencedMap<String, Endpoint> missing, List<EndpointSlice> unchanged) {
+      NavigableSet<ResolvedPort> ports, SequencedMap<String, Endpoint> missing, List<EndpointSlice> unchanged) {
     while (!missing.isEmpty()) {
-      var roomy = unchanged.stream().filter(slice -> size(slice) + missing.size() <= endpointsMax)
+      var withSpace = unchanged.stream().filter(slice -> size(slice) + missing.size() <= endpointsMax)
           .max(Comparator.comparingInt(SlicePlan::size));
-      var slice = roomy.map(EndpointSlice::copy).orElseGet(() -> form.slice(family, List.copyOf(ports)));
+      var slice = withSpace.map(EndpointSlice::copy).orElseGet(() -> template.newSlice(family, List.copyOf(ports)));
       fill(slice, missing);
-      (roomy.isPresent() ? updates : creates).add(slice);
+      (withSpace.isPresent() ? updates : creates).add(slice);
     }
   }
 
@@ -164,10 +164,10 @@ final class SlicePlan {
         reference.namespace(), reference.name());
   }
 
-  private static NavigableSet<PortNumber> ports(EndpointSlice slice) {
-    var ports = new TreeSet<PortNumber>();
-    slice.ports().forEach(port -> ports.add(new PortNumber(port.name().orElse(""),
-        port.port().orElse(-1), PortNumber.orTcp(port.protocolText()), port.appProtocol().orElse(""))));
+  private static NavigableSet<ResolvedPort> ports(EndpointSlice slice) {
+    var ports = new TreeSet<ResolvedPort>();
+    slice.ports().forEach(port -> ports.add(new ResolvedPort(port.name().orElse(""),
+        port.port().orElse(-1), ResolvedPort.orTcp(port.protocolText()), port.appProtocol().orElse(""))));
     return ports;
   }
 }

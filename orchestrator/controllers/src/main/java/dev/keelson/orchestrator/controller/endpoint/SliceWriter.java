@@ -28,15 +28,15 @@ final class SliceWriter {
   /** Returns the cached slices of a service, which may be stale unless {@link #isUpToDate}. */
   List<EndpointSlice> of(ObjectKey service) {
     return slices.labelled(service.namespace(),
-        Map.of(SliceForm.MANAGED_BY, controller, SliceForm.SERVICE_NAME, service.name()));
+        Map.of(SliceTemplate.MANAGED_BY, controller, SliceTemplate.SERVICE_NAME, service.name()));
   }
 
   boolean isManaged(EndpointSlice slice) {
-    return slice.label(SliceForm.MANAGED_BY).equals(controller);
+    return slice.label(SliceTemplate.MANAGED_BY).equals(controller);
   }
 
   static String serviceName(EndpointSlice slice) {
-    return slice.label(SliceForm.SERVICE_NAME);
+    return slice.label(SliceTemplate.SERVICE_NAME);
   }
 
   boolean isUpToDate(ObjectKey service) {
@@ -50,7 +50,7 @@ final class SliceWriter {
   void write(ObjectKey service, Writes writes) {
     for (var slice : writes.creates()) {
       try {
-        sliceExpectations.await(service, client.create(EndpointSlice.TYPE, service.namespace(), slice));
+        sliceExpectations.expect(service, client.create(EndpointSlice.TYPE, service.namespace(), slice));
       } catch (Refusal refusal) {
         if (refusal.isNamespaceTerminating()) {
           return;
@@ -58,13 +58,13 @@ final class SliceWriter {
         throw refusal;
       }
     }
-    writes.updates().forEach(slice -> sliceExpectations.await(service, client.update(EndpointSlice.TYPE, slice)));
+    writes.updates().forEach(slice -> sliceExpectations.expect(service, client.update(EndpointSlice.TYPE, slice)));
     writes.deletes().forEach(slice -> delete(service, slice));
   }
 
   private void delete(ObjectKey service, EndpointSlice slice) {
     var key = ObjectKey.of(slice);
-    client.deleteIfThere(EndpointSlice.TYPE, key, Deletion.background().ifUid(slice.uid()));
+    client.deleteIfExists(EndpointSlice.TYPE, key, Deletion.background().ifUid(slice.uid()));
     sliceExpectations.forget(service, key);
   }
 }

@@ -15,12 +15,12 @@ final class TriggerTime {
   private TriggerTime() {}
 
   /** Whether the object has the annotation, which only controllers write. */
-  static boolean isOn(ApiObject object) {
+  static boolean isAnnotated(ApiObject object) {
     return object.metadata().annotations().containsKey(ANNOTATION);
   }
 
   /** Annotates the time of the latest readiness change, or of the service's creation. Timestamps sort as strings. */
-  static void write(ApiObject object, Service service, Collection<Pod> pods) {
+  static void annotate(ApiObject object, Service service, Collection<Pod> pods) {
     Stream.concat(Stream.of(service.metadata().creationTimestampText()),
             pods.stream().flatMap(pod -> pod.status().condition("Ready").stream())
                 .map(PodCondition::lastTransitionTimeText))

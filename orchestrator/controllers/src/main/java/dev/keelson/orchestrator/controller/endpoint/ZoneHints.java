@@ -31,10 +31,11 @@ final class ZoneHints {
           "Insufficient Node information: allocatable CPU or zone not specified on one or more nodes");
     }
     if (shares.size() > count) {
-      return refusal("Insufficient number of endpoints", count, shares);
+      return disabledReason("Insufficient number of endpoints", count, shares);
     }
-    if (shares.values().stream().mapToInt(share -> needed(share * count)).sum() > count) {
-      return refusal("Unable to allocate minimum required endpoints to each zone without exceeding overload threshold",
+    if (shares.values().stream().mapToInt(share -> minEndpoints(share * count)).sum() > count) {
+      return disabledReason(
+          "Unable to allocate minimum required endpoints to each zone without exceeding overload threshold",
           count, shares);
     }
     if (ready.stream().anyMatch(endpoint -> zone(endpoint).isEmpty())) {
@@ -45,11 +46,11 @@ final class ZoneHints {
     return Optional.empty();
   }
 
-  private static Optional<String> refusal(String what, int endpoints, Map<String, Double> zones) {
+  private static Optional<String> disabledReason(String what, int endpoints, Map<String, Double> zones) {
     return Optional.of("%s (%d endpoints, %d zones)".formatted(what, endpoints, zones.size()));
   }
 
-  private static int needed(double fair) {
+  private static int minEndpoints(double fair) {
     return (int) Math.ceil(fair / (1 + OVERLOAD_MAX));
   }
 
@@ -64,23 +65,23 @@ final class ZoneHints {
   /** Moves endpoints from zones above their share to zones below it, as long as both get closer to their share. */
   private static void balance(List<Endpoint> ready, SortedMap<String, Double> shares) {
     var surplus = new TreeMap<String, Double>();
-    var lack = new TreeMap<String, Double>();
+    var deficit = new TreeMap<String, Double>();
     shares.forEach((zone, share) -> {
       double fair = share * ready.size();
-      double more = ready.stream().filter(endpoint -> zone(endpoint).equals(zone)).count()
-          - Math.max(fair, needed(fair));
-      (more > 0 ? surplus : lack).put(zone, Math.abs(more));
+      double excess = ready.stream().filter(endpoint -> zone(endpoint).equals(zone)).count()
+          - Math.max(fair, minEndpoints(fair));
+      (excess > 0 ? surplus : deficit).put(zone, Math.abs(excess));
     });
-    while (!surplus.isEmpty() && !lack.isEmpty()) {
+    while (!surplus.isEmpty() && !deficit.isEmpty()) {
       var from = largest(surplus);
-      var to = largest(lack);
+      var to = largest(deficit);
       if (Math.min(from.getValue(), to.getValue()) < 0.5 || Math.max(from.getValue(), to.getValue()) < 1) {
         return;
       }
       ready.stream().filter(endpoint -> zone(endpoint).equals(from.getKey()) && isForItsZone(endpoint)).findFirst()
           .ifPresent(endpoint -> assign(endpoint, to.getKey()));
       surplus.merge(from.getKey(), -1.0, Double::sum);
-      lack.merge(to.getKey(), -1.0, Double::sum);
+      deficit.merge(to.getKey(), -1.0, Double::sum);
     }
   }
 

@@ -30,7 +30,7 @@ final class ZoneShares {
   }
 
   /** The parts of a node that matter for its zone's share. */
-  static List<Object> traits(Node node) {
+  static List<Object> relevantFields(Node node) {
     return isCounted(node) ? List.of(SliceEndpoints.zone(node), milliCpu(node)) : List.of();
   }
 

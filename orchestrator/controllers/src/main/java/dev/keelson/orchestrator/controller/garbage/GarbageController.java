@@ -12,7 +12,7 @@ import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
-import dev.keelson.orchestrator.controller.garbage.Graph.Member;
+import dev.keelson.orchestrator.controller.garbage.OwnerGraph.GraphNode;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.ApiObject;
@@ -36,10 +36,10 @@ public final class GarbageController implements Controller {
   private static final String CRDS = "customresourcedefinitions.apiextensions.k8s.io";
 
   /** The key that triggers discovery. It cannot collide, because no object has an empty name. */
-  private static final ObjectKey KINDS = new Item(CRDS, ObjectKey.of("")).key();
+  private static final ObjectKey DISCOVERY_KEY = new QueueItem(CRDS, ObjectKey.of("")).key();
 
   /** The delay before discovery, because the API server serves a new CRD a moment after this controller sees it. */
-  private static final Duration SERVING = Duration.ofSeconds(1);
+  private static final Duration CRD_DISCOVERY_DELAY = Duration.ofSeconds(1);
 
   /** The discovery interval, as in Kubernetes. */
   private static final Duration REDISCOVERY = Duration.ofSeconds(30);
@@ -49,17 +49,17 @@ public final class GarbageController implements Controller {
 
   private final ApiClient client;
   private final EventRecorder events;
-  private final Graph graph;
-  private final Owners owners;
-  private final Collection collection;
-  private volatile Runnable following = () -> { };
+  private final OwnerGraph graph;
+  private final OwnerLookup owners;
+  private final GarbageActions actions;
+  private volatile Runnable discoveryTask = () -> { };
 
   public GarbageController(ControllerContext context) {
     this.client = context.client();
     this.events = context.events();
-    this.graph = new Graph(context.informers());
-    this.owners = new Owners(client, graph);
-    this.collection = new Collection(client);
+    this.graph = new OwnerGraph(context.informers());
+    this.owners = new OwnerLookup(client, graph);
+    this.actions = new GarbageActions(client);
   }
 
   @Override
@@ -74,7 +74,7 @@ public final class GarbageController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    following = () -> follow(sources);
+    discoveryTask = () -> watchResources(sources);
     discover();
     sources.every(REDISCOVERY, () -> {
       discover();
@@ -85,7 +85,7 @@ public final class GarbageController implements Controller {
   /** Runs discovery and only logs a failure, because it is repeated periodically. */
   private void discover() {
     try {
-      following.run();
+      discoveryTask.run();
     } catch (Refusal refused) {
       LOG.warn("Garbage collector failed to discover API resources; will retry: {}", refused.text());
     } catch (Unreachable broken) {
@@ -94,24 +94,24 @@ public final class GarbageController implements Controller {
   }
 
   /** Starts watching newly discovered resources. */
-  private synchronized void follow(Sources sources) {
+  private synchronized void watchResources(Sources sources) {
     // Events expire by themselves, and own nothing.
-    Discovery.read(client).where(resource -> resource.takes("delete", "list", "watch")
-        && !resource.type().plural().equals("events")).forEach(resource -> follow(sources, resource));
+    Discovery.read(client).where(resource -> resource.supportsVerbs("delete", "list", "watch")
+        && !resource.type().plural().equals("events")).forEach(resource -> watchResources(sources, resource));
   }
 
   /** Watches a resource, and stops watching its previous version if that differs. */
-  private void follow(Sources sources, ServedResource resource) {
+  private void watchResources(Sources sources, ServedResource resource) {
     var type = resource.type();
     var before = graph.type(type.toString());
     if (!graph.add(resource)) {
       return;
     }
-    before.ifPresent(sources::off);
+    before.ifPresent(sources::unwatch);
     sources.on(type, (old, now) -> {
-      concerned(type, old.map(ApiObject::of), now.map(ApiObject::of)).forEach(sources::wake);
+      affectedKeys(type, old.map(ApiObject::of), now.map(ApiObject::of)).forEach(sources::enqueue);
       if (type.toString().equals(CRDS) && !versions(old).equals(versions(now))) {
-        sources.wakeAfter(KINDS, SERVING);
+        sources.enqueueAfter(DISCOVERY_KEY, CRD_DISCOVERY_DELAY);
       }
     });
   }
@@ -126,22 +126,22 @@ public final class GarbageController implements Controller {
    * Returns the keys that a change affects: the object itself if it may have lost its owners; its dependents if it is
    * being deleted; its owners if they wait for it.
    */
-  private Stream<ObjectKey> concerned(ResourceType type, Optional<ApiObject> before, Optional<ApiObject> after) {
-    var gone = before.filter(old -> after.filter(now -> now.uid().equals(old.uid())).isEmpty());
-    boolean same = before.isPresent() && gone.isEmpty() && after.isPresent()
+  private Stream<ObjectKey> affectedKeys(ResourceType type, Optional<ApiObject> before, Optional<ApiObject> after) {
+    var deleted = before.filter(old -> after.filter(now -> now.uid().equals(old.uid())).isEmpty());
+    boolean same = before.isPresent() && deleted.isEmpty() && after.isPresent()
         && ownerFields(before.get()).equals(ownerFields(after.get()));
     if (same) {
       return Stream.empty();
     }
     var itself = after.filter(object -> Finalizers.isWaiting(object) || object.metadata().hasOwnerReferences())
-        .map(object -> Item.of(type, object).key());
-    var dependents = Stream.concat(gone.stream(), after.filter(Finalizers::isWaiting).stream())
+        .map(object -> QueueItem.of(type, object).key());
+    var dependents = Stream.concat(deleted.stream(), after.filter(Finalizers::isWaiting).stream())
         .flatMap(object -> graph.dependents(object).stream());
     var waiting = Stream.concat(before.stream(), after.stream())
         .flatMap(object -> object.metadata().ownerReferences().stream()
             .flatMap(reference -> graph.owner(reference, object.namespace()).stream()))
         .filter(owner -> Finalizers.isWaiting(owner.object()));
-    return Stream.concat(itself.stream(), Stream.concat(dependents, waiting).map(Member::key)).distinct();
+    return Stream.concat(itself.stream(), Stream.concat(dependents, waiting).map(GraphNode::key)).distinct();
   }
 
   /** Returns the fields that matter for garbage collection. */
@@ -152,60 +152,61 @@ public final class GarbageController implements Controller {
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    if (key.equals(KINDS)) {
-      following.run();
+    if (key.equals(DISCOVERY_KEY)) {
+      discoveryTask.run();
       return Outcome.SETTLED;
     }
-    var item = Item.parse(key);
+    var item = QueueItem.parse(key);
     var type = graph.type(item.resource());
     var cached = type.flatMap(known -> graph.find(known, item.object()));
-    if (type.isPresent() && cached.filter(this::isOfInterest).isPresent()) {
-      client.find(type.get(), item.object()).ifPresent(object -> look(new Member(type.get(), ApiObject.of(object))));
+    if (type.isPresent() && cached.filter(this::needsProcessing).isPresent()) {
+      client.find(type.get(), item.object())
+          .ifPresent(object -> process(new GraphNode(type.get(), ApiObject.of(object))));
     }
     return Outcome.SETTLED;
   }
 
-  private boolean isOfInterest(ApiObject object) {
+  private boolean needsProcessing(ApiObject object) {
     return object.isDeleting() ? Finalizers.isWaiting(object) : !owners.allExistInCache(object);
   }
 
-  private void look(Member item) {
+  private void process(GraphNode item) {
     var object = item.object();
     if (Finalizers.isOrphaning(object)) {
       orphan(item);
     } else if (Finalizers.isDeletingDependents(object)) {
       if (GarbagePlan.blocking(object, dependents(object)).isEmpty()) {
-        collection.removeFinalizer(item, Finalizers.FOREGROUND);
+        actions.removeFinalizer(item, Finalizers.FOREGROUND);
       }
     } else if (!object.isDeleting()) {
       var states = owners.states(object);
       warn(object, states);
-      collection.carryOut(GarbagePlan.step(object, states, dependents(object)), item);
+      actions.execute(GarbagePlan.step(object, states, dependents(object)), item);
     }
   }
 
   /** Orphans the dependents. Runs discovery first, because any that are missed would be collected later. */
-  private void orphan(Member item) {
-    following.run();
-    graph.await();
+  private void orphan(GraphNode item) {
+    discoveryTask.run();
+    graph.awaitSync();
     graph.dependents(item.object())
-        .forEach(dependent -> collection.dropOwners(dependent, List.of(item.object().uid())));
-    collection.removeFinalizer(item, Finalizers.ORPHAN);
+        .forEach(dependent -> actions.dropOwners(dependent, List.of(item.object().uid())));
+    actions.removeFinalizer(item, Finalizers.ORPHAN);
   }
 
   private List<ApiObject> dependents(ApiObject object) {
-    return graph.dependents(object).stream().map(Member::object).toList();
+    return graph.dependents(object).stream().map(GraphNode::object).toList();
   }
 
   /** Warns about references to owners in another namespace, which are invalid. */
   private void warn(ApiObject object, Map<String, OwnerState> states) {
     for (var reference : object.metadata().ownerReferences()) {
-      boolean doubtful = switch (states.getOrDefault(reference.uid(), OwnerState.SOLID)) {
+      boolean crossNamespace = switch (states.getOrDefault(reference.uid(), OwnerState.SOLID)) {
         case INVALID -> true;
-        case ABSENT -> graph.livesElsewhere(reference);
+        case ABSENT -> graph.isUidCached(reference);
         case SOLID, WAITING -> false;
       };
-      if (doubtful) {
+      if (crossNamespace) {
         events.record(object, EventType.WARNING, "OwnerRefInvalidNamespace",
             "ownerRef [%s/%s, namespace: %s, name: %s, uid: %s] does not exist in namespace \"%s\"".formatted(
                 reference.apiVersion(), reference.kind(), object.namespace(), reference.name(),

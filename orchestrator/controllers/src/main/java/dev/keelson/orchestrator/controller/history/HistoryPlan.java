@@ -30,7 +30,7 @@ sealed interface HistoryPlan {
   static HistoryPlan of(RevisionOwner set, List<ControllerRevision> revisions, int collisions, Naming naming) {
     var sorted = revisions.stream().sorted(BY_NUMBER).toList();
     var data = RevisionData.of(set.template());
-    var equal = sorted.stream().filter(revision -> isOf(revision, data)).toList();
+    var equal = sorted.stream().filter(revision -> hasData(revision, data)).toList();
     if (equal.isEmpty()) {
       return new Create(revision(set, data, next(sorted), collisions, naming));
     }
@@ -44,7 +44,7 @@ sealed interface HistoryPlan {
   }
 
   /** Whether a revision has the same template, even if another controller serialized it differently. */
-  static boolean isOf(ControllerRevision revision, JsonNode data) {
+  static boolean hasData(ControllerRevision revision, JsonNode data) {
     return Trees.same(RevisionData.of(RevisionData.template(revision)), data);
   }
 
@@ -68,7 +68,7 @@ sealed interface HistoryPlan {
    * @param live the names of the revisions that pods or the status refer to
    */
   static List<ControllerRevision> surplus(List<ControllerRevision> revisions, Set<String> live, int limit) {
-    var dead = revisions.stream().filter(revision -> !live.contains(revision.name())).sorted(BY_NUMBER).toList();
-    return dead.subList(0, Math.max(dead.size() - limit, 0));
+    var unused = revisions.stream().filter(revision -> !live.contains(revision.name())).sorted(BY_NUMBER).toList();
+    return unused.subList(0, Math.max(unused.size() - limit, 0));
   }
 }

@@ -18,7 +18,7 @@ import java.util.Set;
 /** Creates the current revision of a set, and deletes old ones. Thread-safe, with one worker at a time per set. */
 public final class RevisionKeeper {
   /** Hash collisions are rare, so a second one in the same pass is left to the next pass. */
-  private static final int TRIES_MAX = 2;
+  private static final int ATTEMPTS_MAX = 2;
 
   private final ApiClient client;
   private final Lister<ControllerRevision> cached;
@@ -44,17 +44,17 @@ public final class RevisionKeeper {
   }
 
   /** Must be called for each added or changed revision. */
-  public void noted(ControllerRevision revision) {
-    orphans.noted(revision);
+  public void observe(ControllerRevision revision) {
+    orphans.observe(revision);
   }
 
   /** Returns the set's revisions, after creating or renumbering the current one if necessary. */
-  public Revisions of(RevisionOwner set) {
+  public Revisions sync(RevisionOwner set) {
     var candidates = new ArrayList<>(cached.controlledBy(set.object().uid()));
     candidates.addAll(orphans.in(set.object().namespace()));
     var known = adoption.claim(set.object(), LabelSelector.of(set.selector()), candidates);
     int collisions = set.collisions();
-    for (int attempt = 0; attempt < TRIES_MAX; attempt++) {
+    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       var plan = HistoryPlan.of(set, known, collisions + attempt, naming);
       var newest = switch (plan) {
         case HistoryPlan.Keep(var revision) -> List.of(revision);
@@ -66,7 +66,7 @@ public final class RevisionKeeper {
       }
     }
     throw new IllegalStateException("failed to create a ControllerRevision for " + ObjectKey.of(set.object()) + ": "
-        + TRIES_MAX + " name collisions in a row");
+        + ATTEMPTS_MAX + " name collisions in a row");
   }
 
   private static Revisions revisions(List<ControllerRevision> known, ControllerRevision newest, int collisions) {
@@ -90,14 +90,14 @@ public final class RevisionKeeper {
         throw refusal;
       }
       var known = client.get(ControllerRevision.TYPE, ObjectKey.of(revision));
-      return HistoryPlan.isOf(known, revision.data()) ? List.of(known) : List.of();
+      return HistoryPlan.hasData(known, revision.data()) ? List.of(known) : List.of();
     }
   }
 
   /** Deletes the oldest unused revisions above the limit. */
   public void trim(Revisions revisions, Set<String> live, int limit) {
     for (var revision : HistoryPlan.surplus(revisions.all(), live, limit)) {
-      client.deleteIfThere(ControllerRevision.TYPE, ObjectKey.of(revision),
+      client.deleteIfExists(ControllerRevision.TYPE, ObjectKey.of(revision),
           Deletion.background().ifUid(revision.uid()));
     }
   }

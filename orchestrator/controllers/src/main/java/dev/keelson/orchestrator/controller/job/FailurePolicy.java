@@ -27,12 +27,12 @@ record FailurePolicy(List<PodFailurePolicyRule> rules) {
     for (int at = 0; at < rules.size(); at++) {
       var rule = rules.get(at);
       var action = rule.action();
-      var place = " matching %s rule at index %d".formatted(rule.actionText(), at);
-      var why = rule.hasOnExitCodes()
+      var suffix = " matching %s rule at index %d".formatted(rule.actionText(), at);
+      var cause = rule.hasOnExitCodes()
           ? byExitCode(pod, rule.onExitCodes())
           : byCondition(pod, rule.onPodConditions());
-      if (why.isPresent()) {
-        return Optional.of(new Match(action, why.get() + place));
+      if (cause.isPresent()) {
+        return Optional.of(new Match(action, cause.get() + suffix));
       }
     }
     return Optional.empty();
@@ -49,7 +49,7 @@ record FailurePolicy(List<PodFailurePolicyRule> rules) {
         var name = container.name();
         int code = container.state().terminated().exitCode();
         boolean named = wanted.containerName().orElse(name).equals(name);
-        if (named && code != 0 && fits(wanted, code)) {
+        if (named && code != 0 && matchesExitCode(wanted, code)) {
           return Optional.of("Container %s for pod %s failed with exit code %d".formatted(name, path(pod), code));
         }
       }
@@ -57,7 +57,7 @@ record FailurePolicy(List<PodFailurePolicyRule> rules) {
     return Optional.empty();
   }
 
-  private static boolean fits(PodFailurePolicyOnExitCodesRequirement wanted, int code) {
+  private static boolean matchesExitCode(PodFailurePolicyOnExitCodesRequirement wanted, int code) {
     return wanted.values().contains(code) == (wanted.operator() == PodFailurePolicyOnExitCodesOperator.IN);
   }
 

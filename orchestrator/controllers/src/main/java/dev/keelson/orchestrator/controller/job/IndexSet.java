@@ -54,7 +54,7 @@ final class IndexSet {
   private static int number(String text) {
     try {
       return Integer.parseInt(text);
-    } catch (NumberFormatException nonsense) {
+    } catch (NumberFormatException malformed) {
       return -1;
     }
   }
@@ -63,11 +63,11 @@ final class IndexSet {
     return new IndexSet(indexes.stream().map(index -> new Range(index, index)).toList());
   }
 
-  IndexSet plus(IndexSet others) {
+  IndexSet union(IndexSet others) {
     return new IndexSet(Stream.concat(ranges.values().stream(), others.ranges.values().stream()).toList());
   }
 
-  IndexSet both(IndexSet others) {
+  IndexSet intersect(IndexSet others) {
     var common = new ArrayList<Range>();
     for (var own : ranges.values()) {
       int from = requireNonNullElse(others.ranges.floorKey(own.first()), own.first());

@@ -25,13 +25,13 @@ record IndexTally(IndexSet before, IndexSet succeeded, Optional<IndexSet> failed
     awaiting = Map.copyOf(awaiting);
   }
 
-  static IndexTally of(Observed observed, List<JobPod> active) {
+  static IndexTally of(JobSnapshot observed, List<JobPod> active) {
     var job = observed.job();
     int completions = job.spec().completions().orElse(0);
     var before = IndexSet.parse(job.status().completedIndexes(), completions);
     var failedBefore = IndexSet.parse(job.status().failedIndexes().orElse(""), completions);
     // An index can have several pods. A result in the status is final; of two new ones, the success counts.
-    var succeeded = before.plus(IndexSet.of(observed.pods().stream()
+    var succeeded = before.union(IndexSet.of(observed.pods().stream()
         .filter(pod -> pod.hasSucceeded() && observed.isTracked(pod) && Jobs.hasIndex(job, pod.index()))
         .map(pod -> pod.index().getAsInt())
         .filter(index -> !failedBefore.has(index))
@@ -40,12 +40,12 @@ record IndexTally(IndexSet before, IndexSet succeeded, Optional<IndexSet> failed
       return new IndexTally(before, succeeded, Optional.empty(), Map.of());
     }
     var failed = failedBefore
-        .plus(IndexSet.of(observed.pods().stream()
+        .union(IndexSet.of(observed.pods().stream()
             .filter(pod -> observed.isTracked(pod) && Jobs.hasIndex(job, pod.index()) && failsIndex(job, pod))
             .map(pod -> pod.index().getAsInt())
             .filter(index -> !succeeded.has(index))
             .toList()));
-    var occupied = indexes(active).plus(succeeded).plus(failed);
+    var occupied = indexes(active).union(succeeded).union(failed);
     return new IndexTally(before, succeeded, Optional.of(failed), awaiting(observed, occupied));
   }
 
@@ -70,7 +70,7 @@ record IndexTally(IndexSet before, IndexSet succeeded, Optional<IndexSet> failed
     };
   }
 
-  private static Map<Integer, JobPod> awaiting(Observed observed, IndexSet occupied) {
+  private static Map<Integer, JobPod> awaiting(JobSnapshot observed, IndexSet occupied) {
     var job = observed.job();
     var latest = new HashMap<Integer, JobPod>();
     observed.pods().stream()

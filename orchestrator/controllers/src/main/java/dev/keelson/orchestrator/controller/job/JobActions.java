@@ -10,12 +10,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Creates and deletes pods as a {@link JobPlan} says, and records expectations for them. Thread-safe. */
 final class JobActions {
   private final PodWriter pods;
-  private final Finalizer finalizer;
+  private final FinalizerRemover finalizer;
   private final Expectations expectations;
   private final JobMemory memory;
   private final SlowStart slowStart;
 
-  JobActions(PodWriter pods, Finalizer finalizer, Expectations expectations, JobMemory memory, SlowStart slowStart) {
+  JobActions(PodWriter pods, FinalizerRemover finalizer, Expectations expectations, JobMemory memory,
+      SlowStart slowStart) {
     this.slowStart = slowStart;
     this.pods = pods;
     this.finalizer = finalizer;
@@ -23,13 +24,13 @@ final class JobActions {
     this.memory = memory;
   }
 
-  PlanProgress carryOut(Job job, JobPlan plan) {
+  PlanProgress execute(Job job, JobPlan plan) {
     var key = ObjectKey.of(job);
     if (!plan.deletions().isEmpty()) {
       return delete(key, job, plan);
     }
     var creations = plan.creations().stream().<Runnable>map(creation -> () ->
-        expectations.created(key, pods.create(PodShape.pod(job, creation), job))).toList();
+        expectations.expectCreation(key, pods.create(JobPodFactory.pod(job, creation), job))).toList();
     var result = slowStart.run(creations);
     return new PlanProgress(result.successes(), 0, 0, result.failure());
   }
@@ -41,7 +42,7 @@ final class JobActions {
         release(key, pod);
       }
       pods.delete(pod.object(), job);
-      expectations.deleted(key, pod.object());
+      expectations.expectDeletion(key, pod.object());
       ready.addAndGet(pod.isReady() ? 1 : 0);
     }).toList();
     var result = slowStart.run(deletions);
@@ -52,7 +53,7 @@ final class JobActions {
   private void release(ObjectKey key, JobPod pod) {
     if (pod.isTracked()) {
       finalizer.release(pod);
-      memory.released(key, pod.uid());
+      memory.recordReleased(key, pod.uid());
     }
   }
 }

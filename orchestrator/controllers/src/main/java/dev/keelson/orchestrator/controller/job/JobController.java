@@ -33,7 +33,7 @@ public final class JobController implements Controller {
     events = context.events();
     clock = context.clock();
     pods = new JobPods(context, memory);
-    var finalizer = new Finalizer(context.client());
+    var finalizer = new FinalizerRemover(context.client());
     var slowStart = new SlowStart(context.threads());
     jobActions = new JobActions(
         new PodWriter(context.client(), events), finalizer, pods.expectations(), memory, slowStart);
@@ -49,8 +49,8 @@ public final class JobController implements Controller {
   public void watch(Sources sources) {
     sources.onEach(Job.TYPE);
     sources.on(Pod.TYPE, (before, after) -> {
-      after.ifPresent(pods::noted);
-      Stream.of(before, after).flatMap(Optional::stream).flatMap(pods::jobsOf).distinct().forEach(sources::wake);
+      after.ifPresent(pods::observePod);
+      Stream.of(before, after).flatMap(Optional::stream).flatMap(pods::jobsOf).distinct().forEach(sources::enqueue);
     });
   }
 
@@ -64,46 +64,47 @@ public final class JobController implements Controller {
     }
     // Use the last write if the cache lags behind: a stale version of a finished job would create pods again.
     var job = memory.newest(cached.get());
-    return Jobs.isFinished(job) || Jobs.isManagedElsewhere(job) ? Outcome.SETTLED : pass(job);
+    return Jobs.isFinished(job) || Jobs.isManagedElsewhere(job) ? Outcome.SETTLED : syncJob(job);
   }
 
-  private Outcome pass(Job job) {
+  private Outcome syncJob(Job job) {
     var observed = pods.observe(job, clock.instant());
     var tally = Tally.of(observed);
     var plan = JobPlan.of(observed, tally);
-    var work = jobActions.carryOut(observed.job(), plan);
-    var ending = ending(observed, tally, plan, work);
-    var draft = new JobStatusDraft(observed, tally, ending, work);
-    var suspension = plan.managed() && ending.isEmpty()
+    var work = jobActions.execute(observed.job(), plan);
+    var result = finalResult(observed, tally, plan, work);
+    var draft = new JobStatusDraft(observed, tally, result, work);
+    var suspension = plan.managed() && result.isEmpty()
         ? Suspension.write(draft.status(), Jobs.isSuspended(job), observed.now())
         : Optional.<Suspension>empty();
-    var unreleased = jobStatusWriter.close(job, draft, tally.backoff());
+    var unreleased = jobStatusWriter.writeAndRelease(job, draft, tally.backoff());
     suspension.ifPresent(change -> recordEvent(job, change));
-    return outcome(observed, plan, work.failure().filter(failure -> !PodWriter.isNamespaceEnding(failure))
+    return outcome(observed, plan, work.failure().filter(failure -> !PodWriter.isTerminatingNamespace(failure))
         .or(() -> unreleased));
   }
 
   /** Returns the job's result, but only when no pod is active and the cache shows all earlier writes. */
-  private static Optional<Ending> ending(Observed observed, Tally tally, JobPlan plan, PlanProgress work) {
+  private static Optional<JobResult> finalResult(JobSnapshot observed, Tally tally, JobPlan plan, PlanProgress work) {
     int active = tally.active().size() + work.created() - work.deleted();
     if (active > 0 || !observed.caughtUp()) {
       return Optional.empty();
     }
-    return plan.ending().or(() -> tally.isEnough(observed.job()) ? Optional.of(Ending.completed()) : Optional.empty());
+    return plan.ending().or(() -> tally.hasEnoughSuccesses(observed.job()) ? Optional.of(JobResult.completed())
+        : Optional.empty());
   }
 
   private void recordEvent(Job job, Suspension change) {
     events.record(job, EventType.NORMAL, change.reason(), change.message());
   }
 
-  private Outcome outcome(Observed observed, JobPlan plan, Optional<RuntimeException> failure) {
+  private Outcome outcome(JobSnapshot observed, JobPlan plan, Optional<RuntimeException> failure) {
     if (failure.isPresent()) {
       return new Outcome.RetryWithBackoff(failure.get());
     }
     var deadline = Jobs.deadline(observed.job()).map(end -> until(end, observed.now()));
-    var unseen = observed.caughtUp() ? Optional.<Duration>empty()
+    var expectationsTimeout = observed.caughtUp() ? Optional.<Duration>empty()
         : Optional.of(pods.expectations().timeLeft(ObjectKey.of(observed.job())));
-    return Stream.of(deadline, plan.pause(), unseen).flatMap(Optional::stream)
+    return Stream.of(deadline, plan.pause(), expectationsTimeout).flatMap(Optional::stream)
         .min(Duration::compareTo)
         .map(Outcome::checkAgainAfter)
         .orElse(Outcome.SETTLED);

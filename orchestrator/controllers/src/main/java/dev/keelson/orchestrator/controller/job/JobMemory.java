@@ -19,7 +19,7 @@ final class JobMemory {
   private final Map<ObjectKey, Job> written = new ConcurrentHashMap<>();
   private final Map<ObjectKey, Set<String>> released = new ConcurrentHashMap<>();
   private final Map<ObjectKey, JobBackoff> backoffs = new ConcurrentHashMap<>();
-  private final Set<ObjectKey> trusted = ConcurrentHashMap.newKeySet();
+  private final Set<ObjectKey> freshCaches = ConcurrentHashMap.newKeySet();
 
   /**
    * Returns the job as last written, if that is newer than the cached one. A write is forgotten once the cache has it:
@@ -36,12 +36,12 @@ final class JobMemory {
     return Long.parseLong(object.metadata().resourceVersion());
   }
 
-  void wrote(Job job) {
+  void recordWrite(Job job) {
     written.put(ObjectKey.of(job), job);
   }
 
   /** Records that a pod's finalizer was removed, which this package calls releasing the pod. */
-  void released(ObjectKey job, String uid) {
+  void recordReleased(ObjectKey job, String uid) {
     released.computeIfAbsent(job, _ -> ConcurrentHashMap.newKeySet()).add(uid);
   }
 
@@ -69,21 +69,21 @@ final class JobMemory {
    * Whether the cache of pods is known to be no older than what the job's status counts. The previous leader may have
    * counted and released pods that the cache still shows with their finalizer.
    */
-  boolean trusts(ObjectKey job) {
-    return trusted.contains(job);
+  boolean isCacheFresh(ObjectKey job) {
+    return freshCaches.contains(job);
   }
 
-  void trust(ObjectKey job, boolean upToDate) {
+  void setCacheFresh(ObjectKey job, boolean upToDate) {
     if (upToDate) {
-      trusted.add(job);
+      freshCaches.add(job);
     } else {
-      trusted.remove(job);
+      freshCaches.remove(job);
     }
   }
 
   /** Forgets a job once the cache shows it as deleted or finished, so that no older version can appear. */
   void forget(ObjectKey job) {
-    trusted.remove(job);
+    freshCaches.remove(job);
     written.remove(job);
     released.remove(job);
     backoffs.remove(job);

@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Decides which pods a job creates or deletes now, never both at once. A function of {@link Observed}.
+ * Decides which pods a job creates or deletes now, never both at once. A function of {@link JobSnapshot}.
  *
  * @param ending the result, if the job ends now
  * @param managed whether this pass reconciled the number of pods
  * @param pause the delay until failed pods may be replaced
  */
 record JobPlan(
-    Optional<Ending> ending,
+    Optional<JobResult> ending,
     boolean managed,
     List<JobPod> deletions,
     List<Creation> creations,
@@ -39,10 +39,10 @@ record JobPlan(
     creations = List.copyOf(creations);
   }
 
-  static JobPlan of(Observed observed, Tally tally) {
-    var ending = Ending.of(observed, tally);
+  static JobPlan of(JobSnapshot observed, Tally tally) {
+    var ending = JobResult.of(observed, tally);
     if (ending.isPresent()) {
-      return new JobPlan(ending, false, atMost(tally.active()), List.of(), Optional.empty());
+      return new JobPlan(ending, false, capped(tally.active()), List.of(), Optional.empty());
     }
     if (!observed.caughtUp() || observed.job().isDeleting()) {
       return idle(false);
@@ -56,14 +56,14 @@ record JobPlan(
   }
 
   private static JobPlan deleting(List<JobPod> surplus) {
-    return new JobPlan(Optional.empty(), true, atMost(surplus), List.of(), Optional.empty());
+    return new JobPlan(Optional.empty(), true, capped(surplus), List.of(), Optional.empty());
   }
 
-  private static <T> List<T> atMost(List<T> all) {
+  private static <T> List<T> capped(List<T> all) {
     return all.subList(0, Math.min(all.size(), CHANGES_PER_PASS_MAX));
   }
 
-  private static int wanted(Observed observed, Tally tally) {
+  private static int wanted(JobSnapshot observed, Tally tally) {
     var job = observed.job();
     if (Jobs.isSuspended(job)) {
       return 0;
@@ -75,41 +75,41 @@ record JobPlan(
     return Math.clamp(job.spec().completions().getAsInt() - (long) tally.succeeded(), 0, Jobs.parallelism(job));
   }
 
-  private static List<JobPod> surplus(Observed observed, Tally tally) {
+  private static List<JobPod> surplus(JobSnapshot observed, Tally tally) {
     var active = tally.active();
-    var useless = Jobs.isIndexed(observed.job()) ? useless(observed, active) : List.<JobPod>of();
+    var invalidOrDuplicate = Jobs.isIndexed(observed.job()) ? invalidOrDuplicate(observed, active) : List.<JobPod>of();
     var left = new ArrayList<>(active);
-    left.removeAll(useless);
+    left.removeAll(invalidOrDuplicate);
     int tooMany = left.size() - wanted(observed, tally);
-    var surplus = new ArrayList<>(useless);
-    surplus.addAll(first(left, Math.max(tooMany, 0), observed));
+    var surplus = new ArrayList<>(invalidOrDuplicate);
+    surplus.addAll(firstToDelete(left, Math.max(tooMany, 0), observed));
     return surplus;
   }
 
   /** Returns the pods with an invalid index, and all but one pod of each valid index. */
-  private static List<JobPod> useless(Observed observed, List<JobPod> active) {
-    var useless = new ArrayList<JobPod>();
+  private static List<JobPod> invalidOrDuplicate(JobSnapshot observed, List<JobPod> active) {
+    var invalidOrDuplicate = new ArrayList<JobPod>();
     var byIndex = new HashMap<Integer, List<JobPod>>();
     for (var pod : active) {
       if (Jobs.hasIndex(observed.job(), pod.index())) {
         byIndex.computeIfAbsent(pod.index().getAsInt(), _ -> new ArrayList<>()).add(pod);
       } else {
-        useless.add(pod);
+        invalidOrDuplicate.add(pod);
       }
     }
-    byIndex.values().forEach(same -> useless.addAll(first(same, same.size() - 1, observed)));
-    return useless;
+    byIndex.values().forEach(same -> invalidOrDuplicate.addAll(firstToDelete(same, same.size() - 1, observed)));
+    return invalidOrDuplicate;
   }
 
-  private static List<JobPod> first(List<JobPod> pods, int count, Observed observed) {
+  private static List<JobPod> firstToDelete(List<JobPod> pods, int count, JobSnapshot observed) {
     return new DeletionOrder(List.of(), observed.now())
         .first(pods.stream().map(JobPod::object).toList(), count).stream()
         .map(JobPod::new)
         .toList();
   }
 
-  private static JobPlan creating(Observed observed, Tally tally) {
-    int occupied = tally.active().size() + (Jobs.waitsForEnd(observed.job()) ? tally.terminating() : 0);
+  private static JobPlan creating(JobSnapshot observed, Tally tally) {
+    int occupied = tally.active().size() + (Jobs.awaitsTermination(observed.job()) ? tally.terminating() : 0);
     int missing = wanted(observed, tally) - occupied;
     if (missing <= 0) {
       return idle(true);
@@ -120,23 +120,23 @@ record JobPlan(
       return new JobPlan(Optional.empty(), true, List.of(), List.of(), Optional.of(pause));
     }
     int count = Math.min(missing, CHANGES_PER_PASS_MAX);
-    return Jobs.isIndexed(observed.job()) ? indexed(observed, tally, count) : plain(count);
+    return Jobs.isIndexed(observed.job()) ? indexed(observed, tally, count) : nonIndexed(count);
   }
 
-  private static JobPlan plain(int count) {
+  private static JobPlan nonIndexed(int count) {
     var creation = new Creation(OptionalInt.empty(), Optional.empty());
     return new JobPlan(Optional.empty(), true, List.of(), Collections.nCopies(count, creation),
         Optional.empty());
   }
 
   /** Creates pods for the lowest free indexes, so that a pass over a stale cache picks the same ones again. */
-  private static JobPlan indexed(Observed observed, Tally tally, int count) {
+  private static JobPlan indexed(JobSnapshot observed, Tally tally, int count) {
     var indexes = tally.indexes();
-    var taken = IndexTally.indexes(tally.active()).plus(indexes.succeeded());
-    if (Jobs.waitsForEnd(observed.job())) {
-      taken = taken.plus(IndexTally.indexes(observed.pods().stream().filter(JobPod::isTerminating).toList()));
+    var taken = IndexTally.indexes(tally.active()).union(indexes.succeeded());
+    if (Jobs.awaitsTermination(observed.job())) {
+      taken = taken.union(IndexTally.indexes(observed.pods().stream().filter(JobPod::isTerminating).toList()));
     }
-    var free = taken.plus(indexes.failed().orElse(IndexSet.NONE))
+    var free = taken.union(indexes.failed().orElse(IndexSet.NONE))
         .missing(count, observed.job().spec().completions().orElse(0));
     var pauses = new HashMap<Integer, Duration>();
     free.forEach(index -> pauses.put(index, indexes.backoff(index).remaining(observed.now())));

@@ -55,7 +55,7 @@ record JobPod(Pod object) {
 
   /** Whether the pod is being deleted and its containers may still run. */
   boolean isTerminating() {
-    return object.isDeleting() && !PodPhases.isEnded(object);
+    return object.isDeleting() && !PodPhases.isTerminal(object);
   }
 
   /** Returns the completion index; empty if it is missing or malformed. */
@@ -77,7 +77,7 @@ record JobPod(Pod object) {
     try {
       int number = Integer.parseInt(text);
       return number < 0 ? OptionalInt.empty() : OptionalInt.of(number);
-    } catch (NumberFormatException nonsense) {
+    } catch (NumberFormatException malformed) {
       return OptionalInt.empty();
     }
   }

@@ -44,9 +44,9 @@ final class JobPods {
   }
 
   /** Must be called for each added or changed pod, before any key is added to the queue. */
-  void noted(Pod pod) {
-    orphans.noted(pod);
-    OwnerReferences.controllerKey(pod, Job.TYPE).ifPresent(job -> expectations.seen(job, pod));
+  void observePod(Pod pod) {
+    orphans.observe(pod);
+    OwnerReferences.controllerKey(pod, Job.TYPE).ifPresent(job -> expectations.observeChild(job, pod));
   }
 
   /** The pod's controller, or without one the jobs that may adopt it. */
@@ -58,12 +58,12 @@ final class JobPods {
     return LabelSelector.of(job.spec().selector());
   }
 
-  Observed observe(Job job, Instant now) {
+  JobSnapshot observe(Job job, Instant now) {
     var key = ObjectKey.of(job);
     boolean caughtUp = expectations.areMet(key);
     var own = pods(job);
-    return new Observed(
-        Jobs.started(job, now), own, memory.releasedAmong(key, own), memory.backoff(key), caughtUp, now);
+    return new JobSnapshot(
+        Jobs.withStartTime(job, now), own, memory.releasedAmong(key, own), memory.backoff(key), caughtUp, now);
   }
 
   /**
@@ -72,12 +72,12 @@ final class JobPods {
    */
   private List<JobPod> pods(Job job) {
     var key = ObjectKey.of(job);
-    var cached = claimed(job, pods.controlledBy(job.uid()));
-    if ((Jobs.isNew(job) || memory.trusts(key)) && showsUncounted(job, cached)) {
+    var cached = claimPods(job, pods.controlledBy(job.uid()));
+    if ((Jobs.isNew(job) || memory.isCacheFresh(key)) && showsUncounted(job, cached)) {
       return cached;
     }
-    var fresh = claimed(job, listed(job));
-    memory.trust(key, isUpToDate(cached, fresh));
+    var fresh = claimPods(job, listPods(job));
+    memory.setCacheFresh(key, isUpToDate(cached, fresh));
     return fresh;
   }
 
@@ -94,12 +94,12 @@ final class JobPods {
         && fresh.stream().allMatch(pod -> versions.getOrDefault(pod.uid(), -1L) >= pod.version());
   }
 
-  private List<Pod> listed(Job job) {
+  private List<Pod> listPods(Job job) {
     var labels = selector(job).toString();
     return client.list(Pod.TYPE, new Selection(job.namespace(), labels, ""));
   }
 
-  private List<JobPod> claimed(Job job, Collection<Pod> known) {
+  private List<JobPod> claimPods(Job job, Collection<Pod> known) {
     var candidates = new ArrayList<>(known);
     candidates.addAll(orphans.in(job.namespace()));
     return adoption.claim(job, selector(job), candidates).stream().map(JobPod::new).toList();

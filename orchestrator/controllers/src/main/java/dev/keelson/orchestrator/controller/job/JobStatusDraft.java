@@ -18,9 +18,9 @@ final class JobStatusDraft {
   /** The maximum number of UIDs per write: about 20 KB, so that one job does not delay the others. */
   static final int UNCOUNTED_MAX = 500;
 
-  private final Observed observed;
+  private final JobSnapshot observed;
   private final Tally tally;
-  private final Optional<Ending> ending;
+  private final Optional<JobResult> result;
   private final JobStatus status;
   private final Set<String> tracked;
   private final List<JobPod> releasable = new ArrayList<>();
@@ -28,19 +28,19 @@ final class JobStatusDraft {
   private boolean full;
 
   /** @param work the executed part of the plan */
-  JobStatusDraft(Observed observed, Tally tally, Optional<Ending> ending, PlanProgress work) {
+  JobStatusDraft(JobSnapshot observed, Tally tally, Optional<JobResult> result, PlanProgress work) {
     this.observed = observed;
     this.tally = tally;
-    this.ending = ending;
+    this.result = result;
     this.status = observed.job().status().copy();
     this.tracked = observed.tracked();
     this.uncounted = observed.uncounted();
     status.setActive(tally.active().size() + work.created() - work.deleted());
     status.setReady(tally.ready() - work.deletedReady());
     status.setTerminating(tally.terminating() + work.deleted());
-    settle();
+    countReleased();
     recordTerminated();
-    ending.ifPresent(it -> put(it.announcement(), it));
+    result.ifPresent(it -> put(it.interimConditionType(), it));
   }
 
   JobStatus status() {
@@ -53,26 +53,26 @@ final class JobStatusDraft {
   }
 
   /** Counts these pods, whose finalizers have been removed. */
-  void released(Set<String> uids) {
+  void countAsReleased(Set<String> uids) {
     tracked.removeAll(uids);
-    settle();
+    countReleased();
   }
 
   /** Adds the final condition if the job has ended, all pods are counted, and none is terminating. */
-  Optional<Ending> declare() {
+  Optional<JobResult> putFinalCondition() {
     if (full || !uncounted.isEmpty() || status.terminating().orElse(0) > 0) {
       return Optional.empty();
     }
-    ending.ifPresent(it -> put(it.declaration(), it));
+    result.ifPresent(it -> put(it.finalConditionType(), it));
     // The last pods may finish during a suspension, and a finished job always has a start time.
-    ending.filter(_ -> !status.hasStartTime()).ifPresent(_ -> status.setStartTime(observed.now()));
+    result.filter(_ -> !status.hasStartTime()).ifPresent(_ -> status.setStartTime(observed.now()));
     // The clock of the server that started the job may be ahead, and an end before the start is refused.
     var end = observed.job().status().startTime().filter(observed.now()::isBefore).orElse(observed.now());
-    ending.filter(it -> !it.isFailure()).ifPresent(_ -> status.setCompletionTime(end));
-    return ending;
+    result.filter(it -> !it.isFailure()).ifPresent(_ -> status.setCompletionTime(end));
+    return result;
   }
 
-  private void put(String type, Ending why) {
+  private void put(String type, JobResult why) {
     var now = observed.now();
     boolean known = status.condition(type).isPresent();
     var condition = Conditions.put(status, new Condition(type, "True", why.reason(), why.message()), now);
@@ -82,8 +82,8 @@ final class JobStatusDraft {
   }
 
   /** Moves pods without a finalizer from the uncounted lists into the counters. */
-  private void settle() {
-    var left = uncounted.among(tracked);
+  private void countReleased() {
+    var left = uncounted.retainTracked(tracked);
     status.setSucceeded(status.succeeded() + uncounted.succeeded().size() - left.succeeded().size())
         .setFailed(status.failed() + uncounted.failed().size() - left.failed().size())
         .omitEmpty();
@@ -103,7 +103,7 @@ final class JobStatusDraft {
       var pod = pods.next();
       releasable.add(pod);
       if (pod.hasSucceeded() && !uncounted.failed().contains(pod.uid())) {
-        success(pod, succeeded, indexes);
+        recordSuccess(pod, succeeded, indexes);
       } else if (isNewFailure(pod)) {
         failed.add(pod.uid());
       }
@@ -112,12 +112,12 @@ final class JobStatusDraft {
     uncounted = uncounted.plus(succeeded, failed);
     uncounted.writeTo(status);
     if (Jobs.isIndexed(observed.job())) {
-      indexes(indexes);
+      writeIndexes(indexes);
     }
   }
 
   private boolean isReleasable(JobPod pod) {
-    if (observed.job().isDeleting() || ending.isPresent() || pod.hasSucceeded()) {
+    if (observed.job().isDeleting() || result.isPresent() || pod.hasSucceeded()) {
       return true;
     }
     boolean awaits = tally.indexes().awaiting().values().stream().anyMatch(last -> last.uid().equals(pod.uid()));
@@ -125,7 +125,7 @@ final class JobStatusDraft {
   }
 
   /** Records a success. An indexed job needs no UID for that, because an index counts only once. */
-  private void success(JobPod pod, List<String> succeeded, Set<Integer> indexes) {
+  private void recordSuccess(JobPod pod, List<String> succeeded, Set<Integer> indexes) {
     if (!Jobs.isIndexed(observed.job())) {
       if (!uncounted.succeeded().contains(pod.uid())) {
         succeeded.add(pod.uid());
@@ -137,15 +137,15 @@ final class JobStatusDraft {
 
   private boolean isNewFailure(JobPod pod) {
     var job = observed.job();
-    boolean ofFailedJob = ending.map(Ending::isFailure).orElse(false);
-    return (Jobs.isFailure(job, pod) || ofFailedJob)
+    boolean jobFailed = result.map(JobResult::isFailure).orElse(false);
+    return (Jobs.isFailure(job, pod) || jobFailed)
         && !uncounted.failed().contains(pod.uid())
         && (!Jobs.isIndexed(job) || Jobs.hasIndex(job, pod.index()))
         && FailurePolicy.of(job).counts(pod.object());
   }
 
-  private void indexes(Set<Integer> newlySucceeded) {
-    var completed = tally.indexes().before().plus(IndexSet.of(newlySucceeded));
+  private void writeIndexes(Set<Integer> newlySucceeded) {
+    var completed = tally.indexes().before().union(IndexSet.of(newlySucceeded));
     status.setSucceeded(completed.total()).setCompletedIndexes(completed.text()).omitEmpty();
     tally.indexes().failed().ifPresent(failed -> status.setFailedIndexes(failed.text()));
   }

@@ -18,11 +18,12 @@ import java.util.concurrent.ConcurrentHashMap;
 final class JobStatusWriter {
   private final ApiClient client;
   private final EventRecorder events;
-  private final Finalizer finalizer;
+  private final FinalizerRemover finalizer;
   private final JobMemory memory;
   private final SlowStart slowStart;
 
-  JobStatusWriter(ApiClient client, EventRecorder events, Finalizer finalizer, JobMemory memory, SlowStart slowStart) {
+  JobStatusWriter(ApiClient client, EventRecorder events, FinalizerRemover finalizer, JobMemory memory,
+      SlowStart slowStart) {
     this.slowStart = slowStart;
     this.client = client;
     this.events = events;
@@ -36,23 +37,23 @@ final class JobStatusWriter {
    * @param cached the job at the start of the pass, whose resourceVersion is the precondition of the first write
    * @return the error, if a pod could not be released
    */
-  Optional<RuntimeException> close(Job cached, JobStatusDraft draft, JobBackoff backoff) {
+  Optional<RuntimeException> writeAndRelease(Job cached, JobStatusDraft draft, JobBackoff backoff) {
     var key = ObjectKey.of(cached);
     var job = write(cached, draft.status());
     memory.backoff(key, backoff);
     var released = ConcurrentHashMap.<String>newKeySet();
     var failure = release(key, draft, released);
-    draft.released(released);
-    var ending = failure.isPresent() ? Optional.<Ending>empty() : draft.declare();
+    draft.countAsReleased(released);
+    var result = failure.isPresent() ? Optional.<JobResult>empty() : draft.putFinalCondition();
     var last = write(job, draft.status());
-    ending.ifPresent(it -> recordEvent(last, it));
+    result.ifPresent(it -> recordEvent(last, it));
     return failure;
   }
 
   private Optional<RuntimeException> release(ObjectKey key, JobStatusDraft draft, Set<String> released) {
     return slowStart.run(draft.releasable().stream().<Runnable>map(pod -> () -> {
       finalizer.release(pod);
-      memory.released(key, pod.uid());
+      memory.recordReleased(key, pod.uid());
       released.add(pod.uid());
     }).toList()).failure();
   }
@@ -62,17 +63,17 @@ final class JobStatusWriter {
       return job;
     }
     var written = client.updateStatus(Job.TYPE, job.copy().setStatus(status.copy()));
-    memory.wrote(written);
+    memory.recordWrite(written);
     if (Jobs.isNew(job)) {
       // This is the first write of the status: any other one would have changed the version.
-      memory.trust(ObjectKey.of(job), true);
+      memory.setCacheFresh(ObjectKey.of(job), true);
     }
     return written;
   }
 
-  private void recordEvent(Job job, Ending ending) {
-    if (ending.isFailure()) {
-      events.record(job, EventType.WARNING, ending.reason(), ending.message());
+  private void recordEvent(Job job, JobResult result) {
+    if (result.isFailure()) {
+      events.record(job, EventType.WARNING, result.reason(), result.message());
       return;
     }
     var completions = job.spec().completions();

@@ -53,13 +53,13 @@ public final class Jobs {
   }
 
   /** Whether a terminating pod is replaced only after it has terminated. */
-  static boolean waitsForEnd(Job job) {
+  static boolean awaitsTermination(Job job) {
     return job.spec().podReplacementPolicy() == PodReplacementPolicy.FAILED || job.spec().hasPodFailurePolicy();
   }
 
   /** Whether the pod counts as failed. A terminating pod does, unless the job waits for its final phase. */
   static boolean isFailure(Job job, JobPod pod) {
-    return pod.hasFailed() || (!waitsForEnd(job) && pod.object().isDeleting() && !pod.hasSucceeded());
+    return pod.hasFailed() || (!awaitsTermination(job) && pod.object().isDeleting() && !pod.hasSucceeded());
   }
 
   /** Whether no controller has written its status yet. A suspension removes the start time, but leaves a condition. */
@@ -68,7 +68,7 @@ public final class Jobs {
   }
 
   /** Returns the job with a start time. A suspended job gets it when it is resumed. */
-  static Job started(Job job, Instant now) {
+  static Job withStartTime(Job job, Instant now) {
     if (isSuspended(job) || job.status().startTime().isPresent()) {
       return job;
     }

@@ -21,13 +21,13 @@ public final class StrayPodController implements Controller {
   private final ApiClient client;
   private final Lister<Job> jobs;
   private final Lister<Pod> pods;
-  private final Finalizer finalizer;
+  private final FinalizerRemover finalizer;
 
   public StrayPodController(ControllerContext context) {
     client = context.client();
     jobs = context.informers().of(Job.TYPE);
     pods = context.informers().of(Pod.TYPE);
-    finalizer = new Finalizer(client);
+    finalizer = new FinalizerRemover(client);
   }
 
   @Override
@@ -41,7 +41,7 @@ public final class StrayPodController implements Controller {
     sources.on(Job.TYPE, (before, after) -> {
       if (after.map(Jobs::isFinished).orElse(true)) {
         before.or(() -> after).ifPresent(job ->
-            pods.controlledBy(job.uid()).forEach(pod -> sources.wake(ObjectKey.of(pod))));
+            pods.controlledBy(job.uid()).forEach(pod -> sources.enqueue(ObjectKey.of(pod))));
       }
     });
   }
@@ -58,10 +58,11 @@ public final class StrayPodController implements Controller {
       return false;
     }
     return pod.controller().isEmpty()
-        || OwnerReferences.controllerKey(pod, Job.TYPE).map(key -> isOver(pod, jobs.get(key))).orElse(false);
+        || OwnerReferences.controllerKey(pod, Job.TYPE).map(key -> isJobGoneOrFinished(pod, jobs.get(key)))
+        .orElse(false);
   }
 
-  private static boolean isOver(Pod pod, Optional<Job> job) {
+  private static boolean isJobGoneOrFinished(Pod pod, Optional<Job> job) {
     return job.filter(it -> it.uid().equals(OwnerReferences.controllerUid(pod)))
         .map(it -> Jobs.isFinished(it) && !Jobs.isManagedElsewhere(it))
         .orElse(true);
@@ -70,7 +71,7 @@ public final class StrayPodController implements Controller {
   /** Confirms with the API server, because the job cache may lag behind the pod cache. */
   private boolean isReallyStray(Pod pod) {
     return OwnerReferences.controllerKey(pod, Job.TYPE)
-        .map(key -> isOver(pod, client.find(Job.TYPE, key)))
+        .map(key -> isJobGoneOrFinished(pod, client.find(Job.TYPE, key)))
         .orElse(true);
   }
 }

@@ -9,7 +9,7 @@ final class SuccessRules {
   private SuccessRules() {}
 
   /** Returns the message for the first rule that is met. */
-  static Optional<String> met(Job job, IndexSet succeeded) {
+  static Optional<String> firstMet(Job job, IndexSet succeeded) {
     var rules = job.spec().successPolicy().rules();
     for (int at = 0; at < rules.size() && succeeded.total() > 0; at++) {
       if (isMet(rules.get(at), succeeded, job.spec().completions().orElse(0))) {
@@ -21,7 +21,7 @@ final class SuccessRules {
 
   private static boolean isMet(SuccessPolicyRule rule, IndexSet succeeded, int completions) {
     var among = rule.succeededIndexes().map(text -> IndexSet.parse(text, completions));
-    int there = among.map(succeeded::both).orElse(succeeded).total();
-    return there >= rule.succeededCount().orElse(among.map(IndexSet::total).orElse(Integer.MAX_VALUE));
+    int succeededCount = among.map(succeeded::intersect).orElse(succeeded).total();
+    return succeededCount >= rule.succeededCount().orElse(among.map(IndexSet::total).orElse(Integer.MAX_VALUE));
   }
 }

@@ -15,12 +15,12 @@ import java.util.function.Predicate;
  */
 record Tally(
     List<JobPod> active, int terminating, int succeeded, int failed, IndexTally indexes, JobBackoff backoff) {
-  static Tally of(Observed observed) {
+  static Tally of(JobSnapshot observed) {
     var job = observed.job();
     var uncounted = observed.uncounted();
     var active = observed.pods().stream().filter(JobPod::isActive).toList();
-    var newlySucceeded = fresh(observed, uncounted.succeeded(), JobPod::hasSucceeded);
-    var newlyFailed = fresh(observed, uncounted.failed(), pod -> Jobs.isFailure(job, pod));
+    var newlySucceeded = newlyTerminated(observed, uncounted.succeeded(), JobPod::hasSucceeded);
+    var newlyFailed = newlyTerminated(observed, uncounted.failed(), pod -> Jobs.isFailure(job, pod));
     var policy = FailurePolicy.of(job);
     int failures = (int) newlyFailed.stream().filter(pod -> policy.counts(pod.object())).count();
     var indexes = Jobs.isIndexed(job) ? IndexTally.of(observed, active) : IndexTally.NONE;
@@ -36,12 +36,12 @@ record Tally(
   }
 
   /** Whether enough pods have succeeded. A job without {@code completions} needs one. */
-  boolean isEnough(Job job) {
+  boolean hasEnoughSuccesses(Job job) {
     return succeeded >= job.spec().completions().orElse(1);
   }
 
   /** Returns the matching pods that the status neither counts nor lists yet. */
-  private static List<JobPod> fresh(Observed observed, List<String> known, Predicate<JobPod> kind) {
+  private static List<JobPod> newlyTerminated(JobSnapshot observed, List<String> known, Predicate<JobPod> kind) {
     var uids = new HashSet<>(known);
     var job = observed.job();
     return observed.pods().stream()

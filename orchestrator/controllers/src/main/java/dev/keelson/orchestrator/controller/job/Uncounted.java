@@ -40,7 +40,7 @@ record Uncounted(List<String> succeeded, List<String> failed) {
   }
 
   /** Returns only the pods that still have their finalizer. */
-  Uncounted among(Set<String> tracked) {
+  Uncounted retainTracked(Set<String> tracked) {
     return new Uncounted(
         succeeded.stream().filter(tracked::contains).toList(), failed.stream().filter(tracked::contains).toList());
   }

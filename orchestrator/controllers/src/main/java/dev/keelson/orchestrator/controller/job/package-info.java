@@ -3,7 +3,7 @@
  *
  * <p>Start at {@link dev.keelson.orchestrator.controller.job.JobController} and
  * {@link dev.keelson.orchestrator.controller.job.StrayPodController}. A reconciliation observes
- * ({@link dev.keelson.orchestrator.controller.job.Observed}), counts
+ * ({@link dev.keelson.orchestrator.controller.job.JobSnapshot}), counts
  * ({@link dev.keelson.orchestrator.controller.job.Tally}), decides
  * ({@link dev.keelson.orchestrator.controller.job.JobPlan}), acts, and writes the status
  * ({@link dev.keelson.orchestrator.controller.job.JobStatusWriter}). It runs on one of the controller's workers. The

@@ -35,7 +35,7 @@ public final class LossDetector {
   private final Time time;
   private final Supplier<Duration> heartbeatPeriod;
   private final Set<String> confirmedBy = new TreeSet<>();
-  private Reachability own = Reachability.UNKNOWN;
+  private Reachability ownResult = Reachability.UNKNOWN;
   private long probedNanos;
   /** When the machine stopped responding to this server; empty if it did not respond before its silence. */
   private OptionalLong silentNanos = OptionalLong.empty();
@@ -54,17 +54,17 @@ public final class LossDetector {
   }
 
   /** Records the result of this server's own probe. */
-  public synchronized void probed(Reachability result) {
+  public synchronized void recordProbe(Reachability result) {
     long now = time.monotonicNanos();
-    if (result == Reachability.SILENT && own != Reachability.SILENT) {
-      silentNanos = own == Reachability.ANSWERS ? OptionalLong.of(now) : OptionalLong.empty();
+    if (result == Reachability.SILENT && ownResult != Reachability.SILENT) {
+      silentNanos = ownResult == Reachability.ANSWERS ? OptionalLong.of(now) : OptionalLong.empty();
       respondedNanos = silentNanos;
       aliveDuringSilence = false;
       beginInquiry();
     } else if (isOlder(probedNanos, GAP_MAX)) {
       beginInquiry();
     }
-    own = result;
+    ownResult = result;
     probedNanos = now;
   }
 
@@ -75,12 +75,12 @@ public final class LossDetector {
   }
 
   /** Records that this server begins to receive heartbeats, which only the leader does. */
-  public synchronized void listening() {
+  public synchronized void startListening() {
     listeningNanos = time.monotonicNanos();
   }
 
   /** Records that the node's agent has written to the API. */
-  public synchronized void heartbeat() {
+  public synchronized void recordHeartbeat() {
     if (!confirmedBy.isEmpty()) {
       respondedNanos = OptionalLong.empty();
     }
@@ -90,12 +90,12 @@ public final class LossDetector {
 
   /** Returns the number of the current inquiry; empty unless other machines should probe. */
   public synchronized OptionalLong inquiry() {
-    return own == Reachability.SILENT ? OptionalLong.of(inquiry) : OptionalLong.empty();
+    return ownResult == Reachability.SILENT ? OptionalLong.of(inquiry) : OptionalLong.empty();
   }
 
   /** Records the result of another machine's probe. */
-  public synchronized void answered(long number, String peer, Reachability result) {
-    if (number != inquiry || own != Reachability.SILENT) {
+  public synchronized void recordPeerResult(long number, String peer, Reachability result) {
+    if (number != inquiry || ownResult != Reachability.SILENT) {
       return;
     }
     if (result == Reachability.ANSWERS) {
@@ -125,20 +125,20 @@ public final class LossDetector {
 
   /** Whether the machine may be dead: it is silent, and has shown no sign of life since, or was found dead anyway. */
   public synchronized boolean isSilent() {
-    return own == Reachability.SILENT && (!aliveDuringSilence || loss().isPresent());
+    return ownResult == Reachability.SILENT && (!aliveDuringSilence || loss().isPresent());
   }
 
   synchronized boolean isAnswering() {
-    return own == Reachability.ANSWERS;
+    return ownResult == Reachability.ANSWERS;
   }
 
   /** Whether the machine has just stopped responding to this server, so that every second counts. */
   synchronized boolean isUrgent() {
-    return own == Reachability.SILENT && silentNanos.isPresent() && !isOlder(silentNanos.getAsLong(), SUDDEN_MAX);
+    return ownResult == Reachability.SILENT && silentNanos.isPresent() && !isOlder(silentNanos.getAsLong(), SUDDEN_MAX);
   }
 
   synchronized boolean isConfirmed() {
-    return own == Reachability.SILENT && !confirmedBy.isEmpty();
+    return ownResult == Reachability.SILENT && !confirmedBy.isEmpty();
   }
 
   synchronized boolean isConfirmedFor(Duration duration) {

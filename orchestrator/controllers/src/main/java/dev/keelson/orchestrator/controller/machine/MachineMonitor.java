@@ -5,7 +5,7 @@ import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Threads;
 import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
-import dev.keelson.orchestrator.client.liveness.HeartbeatPace;
+import dev.keelson.orchestrator.client.liveness.HeartbeatSchedule;
 import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.client.liveness.Reachability;
 import dev.keelson.orchestrator.types.core.v1.Node;
@@ -31,10 +31,10 @@ public final class MachineMonitor implements MachineStates, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MachineMonitor.class);
 
   /** The probe timeout for a responsive machine. It is short, because silence only starts an inquiry. */
-  private static final Duration FIRST_PROBE = Duration.ofMillis(250);
+  private static final Duration FIRST_PROBE_TIMEOUT = Duration.ofMillis(250);
 
   /** The timeout of further probes, which allows for the kernel's first retransmission. */
-  private static final Duration PROBE = Duration.ofMillis(1_100);
+  private static final Duration PROBE_TIMEOUT = Duration.ofMillis(1_100);
 
   /** The probe interval for a machine that refuses connections, for example while its agent restarts. */
   private static final Duration PERIOD = Duration.ofSeconds(1);
@@ -65,7 +65,7 @@ public final class MachineMonitor implements MachineStates, AutoCloseable {
     final LossDetector detector;
     final Worker worker;
     /** Peers that have not responded yet. */
-    final Set<String> asked = ConcurrentHashMap.newKeySet();
+    final Set<String> pendingPeers = ConcurrentHashMap.newKeySet();
     /** The last result of each peer, so that only changes are logged. */
     final Map<String, Reachability> results = new ConcurrentHashMap<>();
     volatile Node node;
@@ -102,7 +102,7 @@ public final class MachineMonitor implements MachineStates, AutoCloseable {
       known.worker.cancel();
     }
     if (address.isPresent()) {
-      var detector = new LossDetector(time, () -> new HeartbeatPace(nodes.get()).period());
+      var detector = new LossDetector(time, () -> new HeartbeatSchedule(nodes.get()).period());
       var machine = new Machine(node, address.get(), detector, this::probe);
       machines.put(node.name(), machine);
       machine.worker.start();
@@ -120,7 +120,7 @@ public final class MachineMonitor implements MachineStates, AutoCloseable {
     }
     var detector = machine.detector;
     long began = time.monotonicNanos();
-    peers.watch(machine.address, detector.isAnswering() ? FIRST_PROBE : PROBE, detector::probed);
+    peers.watch(machine.address, detector.isAnswering() ? FIRST_PROBE_TIMEOUT : PROBE_TIMEOUT, detector::recordProbe);
     var inquiry = detector.inquiry();
     if (inquiry.isEmpty()) {
       machine.results.clear();
@@ -128,9 +128,9 @@ public final class MachineMonitor implements MachineStates, AutoCloseable {
     } else if (detector.isUrgent() ? !detector.isConfirmed() : began - machine.inquiryDue >= 0) {
       inquire(machine, inquiry.getAsLong());
       machine.inquiryDue = began + pauseAfterInquiry(detector).toNanos();
-      report(machine);
+      notifyIfLost(machine);
     } else if (detector.isUrgent()) {
-      report(machine);
+      notifyIfLost(machine);
     }
     return detector.isUrgent() ? Next.now()
         : Next.after((detector.isAnswering() ? PERIOD : SLOW_PERIOD).minusNanos(time.monotonicNanos() - began));
@@ -150,38 +150,38 @@ public final class MachineMonitor implements MachineStates, AutoCloseable {
             .thenComparing(other -> !Machines.isServer(other)))
         .toList();
     others.stream().limit(warnsAgents ? PEERS_FOR_SERVER : PEERS).map(Node::name)
-        .forEach(peer -> ask(machine, inquiry, peer, () -> peers.ask(peer, node.name())));
+        .forEach(peer -> queryPeer(machine, inquiry, peer, () -> peers.requestProbe(peer, node.name())));
     // The local agent may use the silent server too, but its result is no second opinion.
     machines.values().stream().filter(other -> other.local && warnsAgents).map(other -> other.node.name())
-        .forEach(own -> ask(machine, inquiry, own, () -> {
-          var _ = peers.ask(own, node.name());
+        .forEach(localNode -> queryPeer(machine, inquiry, localNode, () -> {
+          var _ = peers.requestProbe(localNode, node.name());
           return Reachability.UNKNOWN;
         }));
     // With two servers and a witness, there may be no third agent.
     if (others.isEmpty()) {
-      ask(machine, inquiry, "the store's majority",
+      queryPeer(machine, inquiry, "the store's majority",
           () -> peers.isMemberDown(node) ? Reachability.SILENT : Reachability.UNKNOWN);
     }
   }
 
-  private void ask(Machine machine, long inquiry, String peer, Supplier<Reachability> request) {
-    if (machine.asked.add(peer)) {
+  private void queryPeer(Machine machine, long inquiry, String peer, Supplier<Reachability> request) {
+    if (machine.pendingPeers.add(peer)) {
       Threads.start("inquiry", () -> {
         try {
           var result = request.get();
           if (machine.results.put(peer, result) != result) {
             LOG.info("Node {} does not respond to this server; result from {}: {}", machine.node.name(), peer, result);
           }
-          machine.detector.answered(inquiry, peer, result);
-          report(machine);
+          machine.detector.recordPeerResult(inquiry, peer, result);
+          notifyIfLost(machine);
         } finally {
-          machine.asked.remove(peer);
+          machine.pendingPeers.remove(peer);
         }
       });
     }
   }
 
-  private void report(Machine machine) {
+  private void notifyIfLost(Machine machine) {
     if (machine.detector.loss().isPresent()) {
       listener.accept(machine.node.name());
     }
@@ -203,12 +203,12 @@ public final class MachineMonitor implements MachineStates, AutoCloseable {
 
   @Override
   public void heartbeat(String node) {
-    detector(node).ifPresent(LossDetector::heartbeat);
+    detector(node).ifPresent(LossDetector::recordHeartbeat);
   }
 
   @Override
   public void onLoss(Consumer<String> listener) {
-    machines.values().forEach(machine -> machine.detector.listening());
+    machines.values().forEach(machine -> machine.detector.startListening());
     this.listener = listener;
   }
 

@@ -10,10 +10,10 @@ import java.util.function.Consumer;
 /** A server's access to other machines. Thread-safe; the methods block. */
 public interface Peers {
   /** Reports the result of a probe, and returns when the connection, if there is one, breaks. */
-  void watch(InetSocketAddress address, Duration limit, Consumer<Reachability> result);
+  void watch(InetSocketAddress address, Duration timeout, Consumer<Reachability> result);
 
   /** Asks the agent of {@code peer} to probe {@code node}. */
-  Reachability ask(String peer, String node);
+  Reachability requestProbe(String peer, String node);
 
   /** Whether this server leads a majority of the store, and has lost a member on that node. */
   boolean isMemberDown(Node node);

@@ -27,18 +27,18 @@ public final class NamespaceController implements Controller {
   private final Lister<Namespace> namespaces;
   private final Lister<Pod> pods;
   private final InstantSource clock;
-  private final Duration settling;
+  private final Duration deletionDelay;
 
   public NamespaceController(ControllerContext context) {
     this(context, DELETION_DELAY);
   }
 
-  NamespaceController(ControllerContext context, Duration settling) {
+  NamespaceController(ControllerContext context, Duration deletionDelay) {
     this.client = context.client();
     this.namespaces = context.informers().of(Namespace.TYPE);
     this.pods = context.informers().of(Pod.TYPE);
     this.clock = context.clock();
-    this.settling = settling;
+    this.deletionDelay = deletionDelay;
   }
 
   @Override
@@ -50,11 +50,11 @@ public final class NamespaceController implements Controller {
   public void watch(Sources sources) {
     sources.on(Namespace.TYPE,
         namespace -> namespace.isDeleting() ? Stream.of(ObjectKey.of(namespace)) : Stream.empty());
-    sources.on(Pod.TYPE, pod -> lastOf(pod.namespace()));
+    sources.on(Pod.TYPE, pod -> keyIfNoPodsLeft(pod.namespace()));
   }
 
   /** Returns the key of a terminating namespace once its last pod is gone, which avoids waiting for the next poll. */
-  private Stream<ObjectKey> lastOf(String namespace) {
+  private Stream<ObjectKey> keyIfNoPodsLeft(String namespace) {
     var key = ObjectKey.of(namespace);
     boolean empty = namespaces.get(key).filter(Namespace::isDeleting).isPresent()
         && pods.inNamespace(namespace).isEmpty();
@@ -67,18 +67,18 @@ public final class NamespaceController implements Controller {
     if (namespace == null || !namespace.isDeleting() || namespace.spec().finalizers().isEmpty()) {
       return Outcome.SETTLED;
     }
-    var early = Duration.between(clock.instant(), receivedByAll(namespace));
-    return early.isPositive() ? Outcome.checkAgainAfter(early) : empty(key, namespace);
+    var remainingDelay = Duration.between(clock.instant(), deletionStart(namespace));
+    return remainingDelay.isPositive() ? Outcome.checkAgainAfter(remainingDelay) : deleteContent(key, namespace);
   }
 
-  private Instant receivedByAll(Namespace namespace) {
-    return namespace.metadata().deletionTimestamp().orElseThrow().plus(settling);
+  private Instant deletionStart(Namespace namespace) {
+    return namespace.metadata().deletionTimestamp().orElseThrow().plus(deletionDelay);
   }
 
-  private Outcome empty(ObjectKey key, Namespace namespace) {
-    var remains = NamespaceDeletion.pass(client, key.name(), Discovery.read(client));
-    if (remains.isNothing()) {
-      finish(key, namespace);
+  private Outcome deleteContent(ObjectKey key, Namespace namespace) {
+    var remains = NamespaceDeletion.run(client, key.name(), Discovery.read(client));
+    if (remains.isKnownEmpty()) {
+      removeFinalizer(key, namespace);
       return Outcome.SETTLED;
     }
     var before = namespace.status().copy();
@@ -88,10 +88,10 @@ public final class NamespaceController implements Controller {
     if (!status.equals(before)) {
       client.updateStatus(Namespace.TYPE, namespace);
     }
-    return Outcome.checkAgainAfter(NamespacePlan.pause(remains));
+    return Outcome.checkAgainAfter(NamespacePlan.retryDelay(remains));
   }
 
-  private void finish(ObjectKey key, Namespace namespace) {
+  private void removeFinalizer(ObjectKey key, Namespace namespace) {
     namespace.spec().finalizers().removeIf(FINALIZER::equals);
     client.put(Namespace.TYPE, key, "finalize", namespace);
   }

@@ -38,22 +38,22 @@ final class NamespaceDeletion {
     this.namespace = namespace;
   }
 
-  static RemainingContent pass(ApiClient client, String namespace, Discovery discovery) {
-    var emptying = new NamespaceDeletion(client, namespace);
+  static RemainingContent run(ApiClient client, String namespace, Discovery discovery) {
+    var deletion = new NamespaceDeletion(client, namespace);
     // The rest stays until the last pod is gone: a pod must not outlive its NetworkPolicy, or lose its token
     // and Secrets while it shuts down.
-    emptying.empty(ResourceTypes.PODS);
-    if (emptying.resources.isEmpty() && emptying.failures.isEmpty()) {
-      discovery.where(resource -> resource.namespaced() && resource.takes("delete", "list")).stream()
+    deletion.deleteAll(ResourceTypes.PODS);
+    if (deletion.resources.isEmpty() && deletion.failures.isEmpty()) {
+      discovery.where(resource -> resource.namespaced() && resource.supportsVerbs("delete", "list")).stream()
           .map(ServedResource::type)
           .filter(type -> !isPods(type))
-          .forEach(emptying::empty);
+          .forEach(deletion::deleteAll);
     }
-    return new RemainingContent(new TreeMap<>(discovery.problems()), emptying.failures, emptying.resources,
-        emptying.finalizers, emptying.estimate);
+    return new RemainingContent(new TreeMap<>(discovery.problems()), deletion.failures, deletion.resources,
+        deletion.finalizers, deletion.estimate);
   }
 
-  private void empty(ResourceType type) {
+  private void deleteAll(ResourceType type) {
     try {
       var found = list(type);
       if (found.isEmpty()) {
@@ -61,7 +61,7 @@ final class NamespaceDeletion {
       }
       // A rejected deletion, for example by a webhook, does not block the others.
       failures.addAll(found.stream().filter(object -> !object.isDeleting()).limit(DELETIONS_PER_RESOURCE_MAX)
-          .flatMap(object -> refusal(type, object).stream()).toList().stream().limit(1).toList());
+          .flatMap(object -> tryDelete(type, object).stream()).toList().stream().limit(1).toList());
       count(type, list(type));
     } catch (Refusal refusal) {
       failures.add(refusal.text());
@@ -75,9 +75,9 @@ final class NamespaceDeletion {
   }
 
   /** Deletes the object, and returns the error message if that is rejected. */
-  private Optional<String> refusal(ResourceType type, ApiObject object) {
+  private Optional<String> tryDelete(ResourceType type, ApiObject object) {
     try {
-      client.deleteIfThere(type, ObjectKey.of(object), Deletion.background());
+      client.deleteIfExists(type, ObjectKey.of(object), Deletion.background());
       return Optional.empty();
     } catch (Refusal refusal) {
       return Optional.of(refusal.text());

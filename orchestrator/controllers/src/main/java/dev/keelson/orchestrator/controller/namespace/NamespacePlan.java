@@ -32,14 +32,14 @@ final class NamespacePlan {
   }
 
   /** Returns the delay until the next pass: half the estimate, because deletion is often faster. */
-  static Duration pause(RemainingContent remainingContent) {
+  static Duration retryDelay(RemainingContent remainingContent) {
     return remainingContent.estimate().dividedBy(2).plusSeconds(1);
   }
 
   private static Condition condition(
-      String type, boolean failed, String reason, String message, String fineReason, String fineMessage) {
+      String type, boolean failed, String reason, String message, String okReason, String okMessage) {
     return failed ? new Condition(type, "True", reason, message)
-        : new Condition(type, "False", fineReason, fineMessage);
+        : new Condition(type, "False", okReason, okMessage);
   }
 
   private static String discoveryFailure(SortedMap<String, String> undiscovered) {

@@ -28,7 +28,7 @@ record RemainingContent(
     finalizers = Collections.unmodifiableSortedMap(new TreeMap<>(finalizers));
   }
 
-  boolean isNothing() {
+  boolean isKnownEmpty() {
     return undiscovered.isEmpty() && failures.isEmpty() && resources.isEmpty();
   }
 }

@@ -7,12 +7,12 @@ import java.util.OptionalInt;
 
 /**
  * Divides an IP range into equal subnets, and tracks which are allocated. Only the single worker of
- * {@link NodeAddressesController} uses it.
+ * {@link NodeIpamController} uses it.
  */
 final class CidrSet {
   private final IpNumber base;
-  private final int partLength;
-  private final int parts;
+  private final int subnetPrefixLength;
+  private final int subnetCount;
   private final BitSet taken = new BitSet();
   private final BitSet reserved = new BitSet();
   private int next;
@@ -21,30 +21,30 @@ final class CidrSet {
    * Creates a set in which all subnets are free.
    *
    * @param range a CIDR such as {@code 10.244.0.0/16}
-   * @param partLength the prefix length of each subnet, such as 24
+   * @param subnetPrefixLength the prefix length of each subnet, such as 24
    */
-  CidrSet(String range, int partLength) {
+  CidrSet(String range, int subnetPrefixLength) {
     int slash = range.indexOf('/');
     int length = slash < 0 ? -1 : Integer.parseInt(range.substring(slash + 1));
-    if (length < 0 || length > partLength) {
-      throw new IllegalArgumentException(range + " cannot be divided into node CIDRs of size /" + partLength);
+    if (length < 0 || length > subnetPrefixLength) {
+      throw new IllegalArgumentException(range + " cannot be divided into node CIDRs of size /" + subnetPrefixLength);
     }
     this.base = IpNumber.of(range.substring(0, slash)).network(length);
-    this.partLength = partLength;
-    this.parts = 1 << Math.min(30, partLength - length);
+    this.subnetPrefixLength = subnetPrefixLength;
+    this.subnetCount = 1 << Math.min(30, subnetPrefixLength - length);
   }
 
-  boolean isSix() {
-    return base.isSix();
+  boolean isIpv6() {
+    return base.isV6();
   }
 
   /** Allocates the next free subnet round-robin, so that a released subnet is not reused at once. */
-  OptionalInt take() {
+  OptionalInt allocateNext() {
     int free = taken.nextClearBit(next);
-    if (free >= parts) {
+    if (free >= subnetCount) {
       free = taken.nextClearBit(0);
     }
-    if (free >= parts) {
+    if (free >= subnetCount) {
       return OptionalInt.empty();
     }
     taken.set(free);
@@ -69,7 +69,7 @@ final class CidrSet {
    */
   boolean reserve(String cidr) {
     occupy(cidr);
-    if (taken.nextClearBit(0) >= parts) {
+    if (taken.nextClearBit(0) >= subnetCount) {
       release(cidr);
       return false;
     }
@@ -77,9 +77,9 @@ final class CidrSet {
     return true;
   }
 
-  String text(int part) {
-    var start = base.number().add(BigInteger.valueOf(part).shiftLeft(base.bits() - partLength));
-    return new IpNumber(base.bits(), start) + "/" + partLength;
+  String cidrOf(int index) {
+    var start = base.number().add(BigInteger.valueOf(index).shiftLeft(base.bits() - subnetPrefixLength));
+    return new IpNumber(base.bits(), start) + "/" + subnetPrefixLength;
   }
 
   private void mark(String cidr, boolean isTaken) {
@@ -91,11 +91,13 @@ final class CidrSet {
     int length = slash < 0 ? address.bits() : Integer.parseInt(cidr.substring(slash + 1));
     var start = address.network(length).number().subtract(base.number());
     var last = start.add(BigInteger.ONE.shiftLeft(address.bits() - length)).subtract(BigInteger.ONE);
-    taken.set(part(start), part(last.add(BigInteger.ONE.shiftLeft(base.bits() - partLength))), isTaken);
+    taken.set(subnetIndex(start), subnetIndex(last.add(BigInteger.ONE.shiftLeft(base.bits() - subnetPrefixLength))),
+        isTaken);
   }
 
   /** Returns the index of the subnet at an offset from the base address, clamped to the range. */
-  private int part(BigInteger offset) {
-    return offset.shiftRight(base.bits() - partLength).max(BigInteger.ZERO).min(BigInteger.valueOf(parts)).intValue();
+  private int subnetIndex(BigInteger offset) {
+    return offset.shiftRight(base.bits() - subnetPrefixLength).max(BigInteger.ZERO).min(BigInteger.valueOf(subnetCount))
+        .intValue();
   }
 }

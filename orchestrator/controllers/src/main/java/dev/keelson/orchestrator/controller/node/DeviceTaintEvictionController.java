@@ -65,8 +65,8 @@ public final class DeviceTaintEvictionController implements Controller {
     sources.on(ResourceSlice.TYPE, (before, after) -> {
       if (after.filter(slice -> devices(slice).flatMap(device -> taints(device)).findAny().isPresent()).isPresent()) {
         tainted.add(ObjectKey.of(after.get()));
-        claims.all().stream().filter(claim -> results(claim).anyMatch(result -> isOfPool(result, after.get())))
-            .map(ObjectKey::of).forEach(sources::wake);
+        claims.all().stream().filter(claim -> results(claim).anyMatch(result -> isInPool(result, after.get())))
+            .map(ObjectKey::of).forEach(sources::enqueue);
       } else {
         before.map(ObjectKey::of).ifPresent(tainted::remove);
       }
@@ -78,13 +78,13 @@ public final class DeviceTaintEvictionController implements Controller {
     var claim = claims.get(key);
     var consumers = claim.stream().flatMap(this::consumers).toList();
     var nodes = consumers.stream().map(pod -> pod.spec().nodeName()).toList();
-    var end = claim.stream().flatMap(DeviceTaintEvictionController::results).flatMap(result -> ends(result, nodes))
-        .min(Comparator.naturalOrder());
+    var evictAt = claim.stream().flatMap(DeviceTaintEvictionController::results)
+        .flatMap(result -> evictionTimes(result, nodes)).min(Comparator.naturalOrder());
     var now = clock.instant();
-    if (end.isPresent() && end.get().isAfter(now)) {
-      return Outcome.checkAgainAfter(Duration.between(now, end.get()));
+    if (evictAt.isPresent() && evictAt.get().isAfter(now)) {
+      return Outcome.checkAgainAfter(Duration.between(now, evictAt.get()));
     }
-    if (end.isPresent()) {
+    if (evictAt.isPresent()) {
       consumers.forEach(deletion::delete);
     }
     return Outcome.SETTLED;
@@ -97,14 +97,14 @@ public final class DeviceTaintEvictionController implements Controller {
   }
 
   /** Returns when the claim stops tolerating each taint of an allocated device. */
-  private Stream<Instant> ends(DeviceRequestAllocationResult result, List<String> nodes) {
+  private Stream<Instant> evictionTimes(DeviceRequestAllocationResult result, List<String> nodes) {
     var tolerations = new ListView<>(result.tolerations().json(), Toleration.VALUES);
     return tainted.stream().flatMap(key -> slices.get(key).stream())
-        .filter(slice -> isOfPool(result, slice) && isForNodes(slice, nodes) && isCurrent(slice, result, nodes))
+        .filter(slice -> isInPool(result, slice) && isForNodes(slice, nodes) && isCurrent(slice, result, nodes))
         .flatMap(DeviceTaintEvictionController::devices)
         .filter(device -> device.name().equals(result.device()))
         .flatMap(DeviceTaintEvictionController::taints)
-        .flatMap(taint -> EvictionPlan.tolerated(tolerations, taint).stream()
+        .flatMap(taint -> EvictionPlan.toleratedSeconds(tolerations, taint).stream()
             .mapToObj(seconds -> seconds == 0 ? Instant.EPOCH
                 : taint.timeAdded().orElseThrow().plusSeconds(Math.min(seconds, SECONDS_MAX))));
   }
@@ -113,7 +113,7 @@ public final class DeviceTaintEvictionController implements Controller {
   private boolean isCurrent(ResourceSlice slice, DeviceRequestAllocationResult result, List<String> nodes) {
     long generation = slice.spec().pool().generation();
     return slices.all().stream().filter(other -> isForNodes(other, nodes))
-        .noneMatch(other -> isOfPool(result, other) && other.spec().pool().generation() > generation);
+        .noneMatch(other -> isInPool(result, other) && other.spec().pool().generation() > generation);
   }
 
   /** What another node publishes under the same pool name says nothing about the devices of these nodes. */
@@ -122,7 +122,7 @@ public final class DeviceTaintEvictionController implements Controller {
     return node.isEmpty() || nodes.contains(node);
   }
 
-  private static boolean isOfPool(DeviceRequestAllocationResult result, ResourceSlice slice) {
+  private static boolean isInPool(DeviceRequestAllocationResult result, ResourceSlice slice) {
     return result.driver().equals(slice.spec().driver()) && result.pool().equals(slice.spec().pool().name());
   }
 

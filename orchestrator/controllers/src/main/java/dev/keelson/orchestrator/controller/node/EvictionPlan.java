@@ -18,7 +18,7 @@ final class EvictionPlan {
 
   /** How long a pod may stay on its node. */
   sealed interface Stay {
-    record ForEver() implements Stay {}
+    record Forever() implements Stay {}
 
     record Until(Instant end) implements Stay {}
   }
@@ -26,13 +26,13 @@ final class EvictionPlan {
   private EvictionPlan() {}
 
   /** How long a pod may stay: with several taints, as long as it tolerates all of them. */
-  static Stay stay(Pod pod, List<Taint> taints, Sightings seen) {
-    Stay stay = new Stay.ForEver();
+  static Stay stay(Pod pod, List<Taint> taints, TaintTimes seen) {
+    Stay stay = new Stay.Forever();
     for (var taint : taints) {
-      var seconds = tolerated(pod.spec().tolerations(), taint);
+      var seconds = toleratedSeconds(pod.spec().tolerations(), taint);
       if (seconds.isPresent()) {
-        long least = Fencing.isRequested(pod) && taint.key().equals(Taints.UNREACHABLE) ? FENCED_SECONDS_MIN : 0;
-        var end = seen.since(taint).plusSeconds(Math.max(least, seconds.getAsLong()));
+        long minSeconds = Fencing.isRequested(pod) && taint.key().equals(Taints.UNREACHABLE) ? FENCED_SECONDS_MIN : 0;
+        var end = seen.firstSeen(taint).plusSeconds(Math.max(minSeconds, seconds.getAsLong()));
         if (!(stay instanceof Stay.Until(var earlier)) || end.isBefore(earlier)) {
           stay = new Stay.Until(end);
         }
@@ -48,25 +48,25 @@ final class EvictionPlan {
     }
     boolean ready = node.status().isTrue("Ready");
     return node.spec().taints().stream()
-        .filter(taint -> taint.effect() == TaintEffect.NO_EXECUTE && !(ready && Taints.isOfNodeDown(taint)))
+        .filter(taint -> taint.effect() == TaintEffect.NO_EXECUTE && !(ready && Taints.isNodeDownTaint(taint)))
         .toList();
   }
 
   /** Returns for how many seconds the taint is tolerated: 0 if not at all, empty if without limit. */
-  static OptionalLong tolerated(List<Toleration> tolerations, Taint taint) {
+  static OptionalLong toleratedSeconds(List<Toleration> tolerations, Taint taint) {
     boolean found = false;
-    long least = Long.MAX_VALUE;
+    long minSeconds = Long.MAX_VALUE;
     for (var toleration : tolerations) {
       if (Taints.tolerates(toleration, taint)) {
         found = true;
         if (toleration.hasTolerationSeconds()) {
-          least = Math.min(least, Math.max(0, toleration.tolerationSeconds().orElseThrow()));
+          minSeconds = Math.min(minSeconds, Math.max(0, toleration.tolerationSeconds().orElseThrow()));
         }
       }
     }
     if (!found) {
       return OptionalLong.of(0);
     }
-    return least == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(least);
+    return minSeconds == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(minSeconds);
   }
 }

@@ -52,8 +52,8 @@ public final class FencingController implements Controller {
   public void watch(Sources sources) {
     sources.on(Pod.TYPE, pod -> Fencing.isRequested(pod) && !pod.spec().nodeName().isEmpty()
         ? Stream.of(ObjectKey.of(pod.spec().nodeName())) : Stream.empty());
-    sources.on(Lease.TYPE, lease -> lease.namespace().equals(Heartbeats.LEASES) && fencers.containsKey(lease.name())
-        ? Stream.of(ObjectKey.of(lease.name())) : Stream.empty());
+    sources.on(Lease.TYPE, lease -> lease.namespace().equals(Heartbeats.LEASE_NAMESPACE)
+        && fencers.containsKey(lease.name()) ? Stream.of(ObjectKey.of(lease.name())) : Stream.empty());
     sources.onEach(Node.TYPE);
   }
 
@@ -69,7 +69,7 @@ public final class FencingController implements Controller {
     // Created before the Lease is read, so that the Lease's next change enqueues this key.
     var fencer = fencers.computeIfAbsent(key.name(),
         _ -> new NodeFencer(context.client(), context.events(), context.clock(), time, this::volumesOf));
-    var lease = leases.get(new ObjectKey(Heartbeats.LEASES, key.name())).orElse(Lease.ABSENT);
+    var lease = leases.get(new ObjectKey(Heartbeats.LEASE_NAMESPACE, key.name())).orElse(Lease.ABSENT);
     return fencer.check(node.get(), lease, onNode);
   }
 

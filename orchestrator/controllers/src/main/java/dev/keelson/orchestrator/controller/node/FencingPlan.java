@@ -16,14 +16,14 @@ import java.util.stream.Stream;
 final class FencingPlan {
   private FencingPlan() {}
 
-  static boolean deletes(Pod pod) {
+  static boolean shouldDelete(Pod pod) {
     if (!isStopped(pod)) {
       return false;
     }
     if (pod.isDeleting()) {
-      return !PodPhases.isEnded(pod) || !PodPhases.isForceDeleted(pod);
+      return !PodPhases.isTerminal(pod) || !PodPhases.isForceDeleted(pod);
     }
-    return !PodPhases.isEnded(pod) && Fencing.isReplaceable(pod)
+    return !PodPhases.isTerminal(pod) && Fencing.isReplaceable(pod)
         && (Fencing.isClaimed(pod) || avoidsFencedNodes(pod));
   }
 
@@ -34,8 +34,8 @@ final class FencingPlan {
    */
   static Set<String> volumes(Set<String> before, List<Pod> pods, Function<Pod, Stream<String>> volumesOf) {
     var volumes = new HashSet<>(before);
-    pods.stream().filter(FencingPlan::deletes).flatMap(volumesOf).forEach(volumes::add);
-    pods.stream().filter(pod -> !isStopped(pod) && !PodPhases.isEnded(pod)).flatMap(volumesOf)
+    pods.stream().filter(FencingPlan::shouldDelete).flatMap(volumesOf).forEach(volumes::add);
+    pods.stream().filter(pod -> !isStopped(pod) && !PodPhases.isTerminal(pod)).flatMap(volumesOf)
         .forEach(volumes::remove);
     return volumes;
   }

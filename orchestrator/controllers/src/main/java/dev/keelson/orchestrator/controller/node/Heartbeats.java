@@ -15,14 +15,14 @@ import java.util.concurrent.locks.ReentrantLock;
  * zones under a lock while the others wait for the result.
  */
 final class Heartbeats {
-  static final String LEASES = "kube-node-lease";
-  private static final ZoneStates NEVER = new ZoneStates(Map.of(), Instant.MIN);
+  static final String LEASE_NAMESPACE = "kube-node-lease";
+  private static final ZoneStates NOT_COUNTED = new ZoneStates(Map.of(), Instant.MIN);
 
   private final Lister<Node> nodes;
   private final Lister<Lease> leases;
   private final Map<ObjectKey, Heartbeat> byNode = new ConcurrentHashMap<>();
-  private final ReentrantLock counting = new ReentrantLock();
-  private volatile ZoneStates zones = NEVER;
+  private final ReentrantLock zoneLock = new ReentrantLock();
+  private volatile ZoneStates zones = NOT_COUNTED;
 
   Heartbeats(Lister<Node> nodes, Lister<Lease> leases) {
     this.nodes = nodes;
@@ -37,7 +37,7 @@ final class Heartbeats {
   boolean isSilent(Node node, Instant now) {
     var key = ObjectKey.of(node);
     return byNode.compute(key, (_, before) -> Heartbeat.observe(
-        Optional.ofNullable(before), node, leases.get(new ObjectKey(LEASES, key.name())), now)).isSilent(now);
+        Optional.ofNullable(before), node, leases.get(new ObjectKey(LEASE_NAMESPACE, key.name())), now)).isSilent(now);
   }
 
   /** Returns the zone states, cached for half a monitor period. Recounting for each failed node would be quadratic. */
@@ -45,7 +45,7 @@ final class Heartbeats {
     if (isRecent(now)) {
       return zones;
     }
-    counting.lock();
+    zoneLock.lock();
     try {
       if (!isRecent(now)) {
         restartGraceAfterPause(now);
@@ -53,7 +53,7 @@ final class Heartbeats {
       }
       return zones;
     } finally {
-      counting.unlock();
+      zoneLock.unlock();
     }
   }
 

@@ -14,25 +14,25 @@ final class LeaseExpiry {
   private static final Duration STALL = Duration.ofSeconds(3);
 
   /** The time that a node gets to renew after an outage of the servers. */
-  private static final Duration REPRIEVE = Duration.ofSeconds(10);
+  private static final Duration RENEWAL_GRACE = Duration.ofSeconds(10);
 
   private String renewal = "";
-  private long seen;
-  private long due;
+  private long seenNanos;
+  private long dueNanos;
   private boolean expired;
 
   /** The time until the Lease may be revoked; zero if it may be now. */
   Duration remaining(Lease lease, long now) {
     if (!isCounting(lease)) {
       renewal = renewal(lease);
-      seen = now;
-      due = now + Fencing.LEASE.plus(Fencing.MARGIN).toNanos();
+      seenNanos = now;
+      dueNanos = now + Fencing.LEASE.plus(Fencing.MARGIN).toNanos();
       expired = false;
-    } else if (!expired && now - due > STALL.toNanos()) {
+    } else if (!expired && now - dueNanos > STALL.toNanos()) {
       postpone(now);
     }
-    expired = now - due >= 0;
-    return expired ? Duration.ZERO : Duration.ofNanos(due - now);
+    expired = now - dueNanos >= 0;
+    return expired ? Duration.ZERO : Duration.ofNanos(dueNanos - now);
   }
 
   /** Whether the Lease still has the renewal that is being counted down. */
@@ -42,12 +42,12 @@ final class LeaseExpiry {
 
   /** Gives the node more time to renew. Call it only after the lease has expired. */
   void postpone(long now) {
-    due = now + REPRIEVE.toNanos();
+    dueNanos = now + RENEWAL_GRACE.toNanos();
     expired = false;
   }
 
-  Duration silence(long now) {
-    return Duration.ofNanos(now - seen);
+  Duration sinceRenewal(long now) {
+    return Duration.ofNanos(now - seenNanos);
   }
 
   private static String renewal(Lease lease) {

@@ -32,7 +32,7 @@ public final class MachineLossController implements Controller {
   private static final Duration EVICTION_DELAY = Duration.ofSeconds(3);
 
   /** How long failover stays delayed after a zone recovers, because its machines return one after the other. */
-  private static final Duration RETURN_MAX = Duration.ofSeconds(15);
+  private static final Duration RECOVERY_HOLD = Duration.ofSeconds(15);
 
   private final ControllerContext context;
   private final MachineStates machines;
@@ -56,7 +56,7 @@ public final class MachineLossController implements Controller {
   @Override
   public void watch(Sources sources) {
     sources.on(Lease.TYPE, (before, after) -> {
-      if (before.isPresent() && after.isPresent() && after.get().namespace().equals(Heartbeats.LEASES)
+      if (before.isPresent() && after.isPresent() && after.get().namespace().equals(Heartbeats.LEASE_NAMESPACE)
           && !before.get().spec().renewTimeText().equals(after.get().spec().renewTimeText())) {
         machines.heartbeat(after.get().name());
       }
@@ -67,7 +67,7 @@ public final class MachineLossController implements Controller {
       }
     });
     sources.onEach(Node.TYPE);
-    machines.onLoss(node -> sources.wake(ObjectKey.of(node)));
+    machines.onLoss(node -> sources.enqueue(ObjectKey.of(node)));
   }
 
   @Override
@@ -82,8 +82,8 @@ public final class MachineLossController implements Controller {
     var now = context.clock().instant();
     if (!Machines.isLost(node.get())) {
       markedSince.remove(key);
-      if (!holdsBack(node.get(), now)) {
-        mark(node.get(), loss.get(), now);
+      if (!delaysFailover(node.get(), now)) {
+        markLost(node.get(), loss.get(), now);
       }
       return Outcome.SETTLED;
     }
@@ -91,7 +91,7 @@ public final class MachineLossController implements Controller {
     if (now.isBefore(due)) {
       return Outcome.checkAgainAfter(Duration.between(now, due));
     }
-    if (NodeTaintPlan.isEvicting(node.get()) && !holdsBack(node.get(), now)) {
+    if (NodeTaintPlan.isEvicting(node.get()) && !delaysFailover(node.get(), now)) {
       evict(node.get(), loss.get());
     }
     return Outcome.SETTLED;
@@ -101,12 +101,12 @@ public final class MachineLossController implements Controller {
    * Whether to delay failover because much of the zone is down. Silent machines already count as failed, so that the
    * first of many failures is not mistaken for the only one.
    */
-  private boolean holdsBack(Node node, Instant now) {
+  private boolean delaysFailover(Node node, Instant now) {
     var zones = ZoneStates.count(
         nodes.all(), each -> each.status().isTrue("Ready") && !machines.isSilent(each.name()), now);
     var key = ObjectKey.of(node);
     if (zones.evictionInterval(ZoneStates.name(node)).equals(Optional.of(Limits.EVICTION_INTERVAL))) {
-      return now.isBefore(lastHeldBack.getOrDefault(key, Instant.MIN).plus(RETURN_MAX));
+      return now.isBefore(lastHeldBack.getOrDefault(key, Instant.MIN).plus(RECOVERY_HOLD));
     }
     if (lastHeldBack.put(key, now) == null) {
       context.events().record(node, EventType.WARNING, "FailoverHeldBack", "Node " + node.name()
@@ -116,8 +116,8 @@ public final class MachineLossController implements Controller {
     return true;
   }
 
-  private void mark(Node node, LossDetector.Loss loss, Instant now) {
-    var lost = NodeHealthPlan.silent(node, now);
+  private void markLost(Node node, LossDetector.Loss loss, Instant now) {
+    var lost = NodeHealthPlan.withUnknownConditions(node, now);
     Conditions.put(lost.editStatus(), new Condition("Ready", "Unknown", Machines.LOST, evidence(node, loss)), now);
     context.client().updateStatus(Node.TYPE, lost);
     context.events().record(node, EventType.WARNING, Machines.LOST, evidence(node, loss));

@@ -58,18 +58,18 @@ final class NodeFencer {
       unfence(node, lease);
     }
     if (!FencingLease.isEnforced(lease)) {
-      warn(node, pods);
+      warnUnenforced(node, pods);
       return Outcome.SETTLED;
     }
     if (remaining.isPositive()) {
       return Outcome.checkAgainAfter(remaining);
     }
-    var stopped = pods.stream().filter(FencingPlan::deletes).toList();
+    var stopped = pods.stream().filter(FencingPlan::shouldDelete).toList();
     if (stopped.isEmpty() || !revoke(lease)) {
       return Outcome.SETTLED;
     }
     var evidence = "Node %s has not renewed its lease for %d s (last renewal: %s), and stops fenced pods after %d s"
-        .formatted(node.name(), expiry.silence(time.monotonicNanos()).toSeconds(), lease.spec().renewTimeText(),
+        .formatted(node.name(), expiry.sinceRenewal(time.monotonicNanos()).toSeconds(), lease.spec().renewTimeText(),
             Fencing.LEASE.toSeconds());
     fence(client.get(Node.TYPE, ObjectKey.of(node)), pods, evidence);
     var outcome = Outcome.SETTLED;
@@ -125,26 +125,26 @@ final class NodeFencer {
   private void delete(Pod pod, String evidence) {
     var key = ObjectKey.of(pod);
     // A node that returns changes the pod's version before it starts the pod again.
-    var deletion = Deletion.usual().graceSeconds(0).ifUid(pod.uid()).ifVersion(pod.metadata().resourceVersion());
-    if (!PodPhases.isForceDeleted(pod) && client.deleteIfThere(Pod.TYPE, key, deletion)) {
+    var deletion = Deletion.defaults().graceSeconds(0).ifUid(pod.uid()).ifVersion(pod.metadata().resourceVersion());
+    if (!PodPhases.isForceDeleted(pod) && client.deleteIfExists(Pod.TYPE, key, deletion)) {
       events.record(pod, EventType.WARNING, "PodFenced", evidence + "; deleted the pod");
     }
     if (!pod.metadata().finalizers().isEmpty()) {
-      client.find(Pod.TYPE, key).filter(kept -> kept.uid().equals(pod.uid()) && !PodPhases.isEnded(kept))
-          .ifPresent(kept -> fail(kept, evidence));
+      client.find(Pod.TYPE, key).filter(kept -> kept.uid().equals(pod.uid()) && !PodPhases.isTerminal(kept))
+          .ifPresent(kept -> markFailed(kept, evidence));
     }
   }
 
   /** Sets the phase to Failed, because a Job may keep its finalizer on a pod until the pod has a final phase. */
-  private void fail(Pod pod, String evidence) {
+  private void markFailed(Pod pod, String evidence) {
     var status = pod.editStatus().setPhase(PodPhase.FAILED);
     var disrupted = new Condition("DisruptionTarget", "True", "DeletionByFencing", evidence);
-    Conditions.observe(Conditions.put(status, disrupted, clock.instant()), pod);
+    Conditions.stampGeneration(Conditions.put(status, disrupted, clock.instant()), pod);
     client.updateStatus(Pod.TYPE, pod);
   }
 
-  private void warn(Node node, List<Pod> pods) {
-    var affected = pods.stream().filter(pod -> Fencing.isRequested(pod) && !PodPhases.isEnded(pod)).toList();
+  private void warnUnenforced(Node node, List<Pod> pods) {
+    var affected = pods.stream().filter(pod -> Fencing.isRequested(pod) && !PodPhases.isTerminal(pod)).toList();
     affected.stream().filter(pod -> !warned.contains(pod.uid())).forEach(pod -> events.record(
         pod, EventType.WARNING, "FencingUnavailable", "Node " + node.name() + " holds no fencing lease, so fencing"
             + " cannot replace this pod if the node fails; run a current Keelson agent there, and check its log"));

@@ -9,14 +9,15 @@ import java.util.List;
 /** Computes the conditions of a node that does not report. */
 final class NodeHealthPlan {
   /** NetworkUnavailable is not set by kubelet. */
-  private static final List<String> REPORTED = List.of("Ready", "MemoryPressure", "DiskPressure", "PIDPressure");
+  private static final List<String> KUBELET_CONDITIONS = List.of("Ready", "MemoryPressure", "DiskPressure",
+      "PIDPressure");
 
   private NodeHealthPlan() {}
 
-  static Node silent(Node node, Instant now) {
+  static Node withUnknownConditions(Node node, Instant now) {
     var silent = node.copy();
     var status = silent.editStatus();
-    for (var type : REPORTED) {
+    for (var type : KUBELET_CONDITIONS) {
       var known = node.status().condition(type);
       if (known.isEmpty()) {
         Conditions.put(status, new Condition(type, "Unknown", "NodeStatusNeverUpdated",

@@ -27,7 +27,7 @@ public final class NodeLifecycleController implements Controller {
   private final Lister<Node> nodes;
   private final UnreadyPods pods;
   private final Heartbeats heartbeats;
-  private final EvictionPace pace = new EvictionPace();
+  private final EvictionRateLimiter rateLimiter = new EvictionRateLimiter();
   private final Set<ObjectKey> registered = ConcurrentHashMap.newKeySet();
 
   public NodeLifecycleController(ControllerContext context) {
@@ -47,11 +47,11 @@ public final class NodeLifecycleController implements Controller {
   @Override
   public void watch(Sources sources) {
     sources.onEach(Node.TYPE);
-    sources.every(Limits.MONITOR_PERIOD, this::suspects);
+    sources.every(Limits.MONITOR_PERIOD, this::nodesToRecheck);
   }
 
   /** Returns the nodes to check periodically: those that are silent or not Ready. Watch events cover the others. */
-  private Stream<ObjectKey> suspects() {
+  private Stream<ObjectKey> nodesToRecheck() {
     var now = clock.instant();
     var _ = heartbeats.zones(now); // keeps Heartbeats from assuming that this process was paused
     return nodes.all().stream().filter(node -> heartbeats.isSilent(node, now) || !node.status().isTrue("Ready"))
@@ -73,15 +73,15 @@ public final class NodeLifecycleController implements Controller {
     }
     var now = clock.instant();
     var zones = heartbeats.zones(now);
-    var current = heartbeats.isSilent(node.get(), now) ? silence(node.get(), now) : node.get();
-    taint(current, zones, now);
-    label(current);
-    pods.follow(current);
+    var current = heartbeats.isSilent(node.get(), now) ? markUnknown(node.get(), now) : node.get();
+    syncTaints(current, zones, now);
+    syncBetaLabels(current);
+    pods.syncPods(current);
     return Outcome.SETTLED;
   }
 
-  private Node silence(Node node, Instant now) {
-    var silent = NodeHealthPlan.silent(node, now);
+  private Node markUnknown(Node node, Instant now) {
+    var silent = NodeHealthPlan.withUnknownConditions(node, now);
     if (silent.equals(node)) {
       return node;
     }
@@ -92,7 +92,7 @@ public final class NodeLifecycleController implements Controller {
     return client.updateStatus(Node.TYPE, silent);
   }
 
-  private void taint(Node node, ZoneStates zones, Instant now) {
+  private void syncTaints(Node node, ZoneStates zones, Instant now) {
     var eviction = NodeTaintPlan.isDown(node) ? eviction(node, zones, now) : Eviction.STOP;
     var wanted = NodeTaintPlan.taints(node, eviction, now);
     if (!wanted.equals(node.spec().taints())) {
@@ -108,11 +108,12 @@ public final class NodeLifecycleController implements Controller {
     if (zones.areAllDisrupted()) {
       return Eviction.STOP;
     }
-    return !NodeTaintPlan.isEvicting(node) && pace.mayEvict(node, zones, now) ? Eviction.BEGIN : Eviction.CONTINUE;
+    return !NodeTaintPlan.isEvicting(node) && rateLimiter.tryAcquire(node, zones, now) ? Eviction.BEGIN
+        : Eviction.CONTINUE;
   }
 
   /** Adds the deprecated beta.kubernetes.io labels, which workloads still select. */
-  private void label(Node node) {
+  private void syncBetaLabels(Node node) {
     var labels = node.metadata().labels();
     var body = Node.empty();
     for (var name : new String[] {"os", "arch"}) {

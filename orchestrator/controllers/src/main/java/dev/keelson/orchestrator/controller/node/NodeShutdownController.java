@@ -25,7 +25,7 @@ public final class NodeShutdownController implements Controller {
   public static final String NAME = "node-shutdown";
 
   /** The delay before evicting. If all machines shut down together, they announce it within this time. */
-  private static final Duration GATHERING = Duration.ofSeconds(1);
+  private static final Duration EVICTION_DELAY = Duration.ofSeconds(1);
 
   private final ControllerContext context;
   private final Lister<Node> nodes;
@@ -58,7 +58,7 @@ public final class NodeShutdownController implements Controller {
       return Outcome.SETTLED;
     }
     var now = context.clock().instant();
-    var due = announced.computeIfAbsent(key, _ -> now).plus(GATHERING);
+    var due = announced.computeIfAbsent(key, _ -> now).plus(EVICTION_DELAY);
     if (now.isBefore(due)) {
       return Outcome.checkAgainAfter(Duration.between(now, due));
     }

@@ -20,13 +20,13 @@ final class NodeTaintPlan {
   private static final String STALLED = "keelson.dev/stalled";
 
   /** The taint key for each condition that is True, except Ready. */
-  private static final Map<String, String> OF_CONDITION = Map.of(
+  private static final Map<String, String> TAINT_BY_CONDITION = Map.of(
       "MemoryPressure", "node.kubernetes.io/memory-pressure",
       "DiskPressure", "node.kubernetes.io/disk-pressure",
       "PIDPressure", "node.kubernetes.io/pid-pressure",
       "NetworkUnavailable", "node.kubernetes.io/network-unavailable");
 
-  private static final Set<String> OWN = Set.of(Taints.NOT_READY, Taints.UNREACHABLE, UNSCHEDULABLE,
+  private static final Set<String> MANAGED_KEYS = Set.of(Taints.NOT_READY, Taints.UNREACHABLE, UNSCHEDULABLE,
       "node.kubernetes.io/memory-pressure", "node.kubernetes.io/disk-pressure", "node.kubernetes.io/pid-pressure",
       "node.kubernetes.io/network-unavailable");
 
@@ -48,24 +48,24 @@ final class NodeTaintPlan {
    * @param eviction what to do with the NoExecute taint if the node is down
    */
   static List<Taint> taints(Node node, Eviction eviction, Instant now) {
-    var there = node.spec().taints();
+    var existing = node.spec().taints();
     var wanted = new LinkedHashMap<String, Taint>();
     noSchedule(node).forEach(key -> put(wanted, key, TaintEffect.NO_SCHEDULE, now));
-    if (Machines.stall(node).isPresent()) {
+    if (Machines.selfTestFailure(node).isPresent()) {
       put(wanted, STALLED, TaintEffect.PREFER_NO_SCHEDULE, now);
     }
-    var evicting = evicting(node);
+    var evictionKey = noExecuteKey(node);
     boolean allowed = switch (eviction) {
       case BEGIN -> true;
       case CONTINUE -> isEvicting(node);
       case STOP -> false;
     };
-    if (!evicting.isEmpty() && allowed) {
-      put(wanted, evicting, TaintEffect.NO_EXECUTE, now);
+    if (!evictionKey.isEmpty() && allowed) {
+      put(wanted, evictionKey, TaintEffect.NO_EXECUTE, now);
     }
     var taints = new ArrayList<Taint>();
-    for (var taint : there) {
-      if (!isOwn(taint)) {
+    for (var taint : existing) {
+      if (!isManaged(taint)) {
         taints.add(taint);
       } else if (wanted.remove(id(taint)) != null) {
         taints.add(taint);
@@ -77,12 +77,12 @@ final class NodeTaintPlan {
 
   /** Whether the node should lose its pods. */
   static boolean isDown(Node node) {
-    return !evicting(node).isEmpty();
+    return !noExecuteKey(node).isEmpty();
   }
 
   /** Whether the node already has the NoExecute taint for being down. */
   static boolean isEvicting(Node node) {
-    return node.spec().taints().stream().anyMatch(Taints::isOfNodeDown);
+    return node.spec().taints().stream().anyMatch(Taints::isNodeDownTaint);
   }
 
   private static List<String> noSchedule(Node node) {
@@ -90,7 +90,7 @@ final class NodeTaintPlan {
     for (var condition : node.status().conditions()) {
       var type = condition.type();
       var status = condition.status();
-      var bad = status.equals("True") ? OF_CONDITION.getOrDefault(type, "") : "";
+      var bad = status.equals("True") ? TAINT_BY_CONDITION.getOrDefault(type, "") : "";
       var key = type.equals("Ready") ? key(status) : bad;
       if (!key.isEmpty()) {
         keys.add(key);
@@ -103,7 +103,7 @@ final class NodeTaintPlan {
   }
 
   /** Returns the key of the NoExecute taint that the node needs; empty if it is Ready or has never reported. */
-  private static String evicting(Node node) {
+  private static String noExecuteKey(Node node) {
     return node.status().condition("Ready").map(ready -> key(ready.status())).orElse("");
   }
 
@@ -115,8 +115,9 @@ final class NodeTaintPlan {
     };
   }
 
-  private static boolean isOwn(Taint taint) {
-    return (taint.effect() == TaintEffect.NO_SCHEDULE && OWN.contains(taint.key())) || Taints.isOfNodeDown(taint)
+  private static boolean isManaged(Taint taint) {
+    return (taint.effect() == TaintEffect.NO_SCHEDULE && MANAGED_KEYS.contains(taint.key()))
+        || Taints.isNodeDownTaint(taint)
         || (taint.effect() == TaintEffect.PREFER_NO_SCHEDULE && taint.key().equals(STALLED));
   }
 

@@ -42,9 +42,9 @@ public final class NodeTtlController implements Controller {
   @Override
   public Outcome reconcile(ObjectKey key) {
     nodes.get(key).ifPresent(node -> {
-      var now = node.annotation(ANNOTATION);
-      var wanted = String.valueOf(seconds(nodes.size(), now));
-      if (!now.equals(wanted)) {
+      var currentTtl = node.annotation(ANNOTATION);
+      var wanted = String.valueOf(seconds(nodes.size(), currentTtl));
+      if (!currentTtl.equals(wanted)) {
         var body = Node.empty();
         body.editMetadata().editAnnotations().put(ANNOTATION, wanted);
         client.patch(Node.TYPE, key, Patch.merge(body));
@@ -54,9 +54,9 @@ public final class NodeTtlController implements Controller {
   }
 
   /** Returns the TTL for a cluster size, and keeps the current value while its step still applies. */
-  static int seconds(int nodeCount, String now) {
+  static int seconds(int nodeCount, String currentTtl) {
     var fitting = STEPS.stream().filter(step -> step.nodesMin <= nodeCount && nodeCount <= step.nodesMax).toList();
-    return fitting.stream().filter(step -> String.valueOf(step.seconds).equals(now)).findFirst()
+    return fitting.stream().filter(step -> String.valueOf(step.seconds).equals(currentTtl)).findFirst()
         .orElseGet(fitting::getFirst).seconds;
   }
 }

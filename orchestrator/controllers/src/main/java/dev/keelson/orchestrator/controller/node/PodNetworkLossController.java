@@ -66,7 +66,7 @@ public final class PodNetworkLossController implements Controller {
   private final Lister<PersistentVolumeClaim> claims;
   private final Lister<PersistentVolume> volumes;
   private final StatelessPods stateless;
-  private final EvictionPace pace = new EvictionPace();
+  private final EvictionRateLimiter rateLimiter = new EvictionRateLimiter();
   private final Map<String, Isolation> isolations = new ConcurrentHashMap<>();
 
   /**
@@ -105,13 +105,14 @@ public final class PodNetworkLossController implements Controller {
   @Override
   public void watch(Sources sources) {
     sources.on(Node.TYPE, (before, after) -> {
-      if (!before.map(PodNetworkLossController::inputs).equals(after.map(PodNetworkLossController::inputs))) {
-        sources.wake(CLUSTER);
+      if (!before.map(PodNetworkLossController::relevantFields)
+          .equals(after.map(PodNetworkLossController::relevantFields))) {
+        sources.enqueue(CLUSTER);
       }
     });
   }
 
-  private static List<Object> inputs(Node node) {
+  private static List<Object> relevantFields(Node node) {
     return List.of(PeerReports.inputs(node), isTainted(node));
   }
 
@@ -130,7 +131,7 @@ public final class PodNetworkLossController implements Controller {
         var duration = isolations.getOrDefault(node.name(), Isolation.NONE).duration();
         if (isTainted(node)) {
           evacuate(node, duration, all);
-        } else if (duration.compareTo(TAINT_DELAY) >= 0 && pace.mayEvict(node, zones, now)) {
+        } else if (duration.compareTo(TAINT_DELAY) >= 0 && rateLimiter.tryAcquire(node, zones, now)) {
           var tainted = node.copy();
           tainted.editSpec().editTaints().add(taint().setTimeAdded(now));
           context.client().update(Node.TYPE, tainted);
@@ -172,7 +173,7 @@ public final class PodNetworkLossController implements Controller {
   /** Only a StatefulSet waits for a deleted pod to stop. Another owner would run a second one beside it. */
   private boolean isFencedAndMovable(Pod pod, List<Node> all) {
     var owner = OwnerReferences.controllerKey(pod, StatefulSet.TYPE);
-    return !pod.isDeleting() && !PodPhases.isEnded(pod) && owner.isPresent()
+    return !pod.isDeleting() && !PodPhases.isTerminal(pod) && owner.isPresent()
         && owner.flatMap(sets::get).stream().allMatch(set -> set.spec().template().spec().nodeName().isEmpty())
         && Fencing.isMovable(pod, all,
             key -> claims.get(key).flatMap(claim -> volumes.get(ObjectKey.of(claim.spec().volumeName()))));

@@ -42,8 +42,8 @@ public final class RebalanceController implements Controller {
 
   static final ObjectKey CLUSTER = ObjectKey.of("cluster");
   private static final Duration IDLE_PERIOD = Duration.ofSeconds(15);
-  private static final Outcome BUSY = Outcome.checkAgainAfter(Duration.ofSeconds(2));
-  private static final Duration AFTER_REFUSAL = Duration.ofMinutes(10);
+  private static final Outcome RECHECK_SOON = Outcome.checkAgainAfter(Duration.ofSeconds(2));
+  private static final Duration REFUSAL_BACKOFF = Duration.ofMinutes(10);
 
   private final ControllerContext context;
   private final Lister<Node> nodes;
@@ -75,14 +75,14 @@ public final class RebalanceController implements Controller {
   @Override
   public void watch(Sources sources) {
     sources.on(Pod.TYPE, (_, after) -> after.filter(pod -> !pod.annotation(SurgePods.REPLACES).isEmpty())
-        .ifPresent(pod -> expectations.seen(CLUSTER, pod)));
+        .ifPresent(pod -> expectations.observeChild(CLUSTER, pod)));
     sources.every(IDLE_PERIOD, () -> Stream.of(CLUSTER));
   }
 
   @Override
   public Outcome reconcile(ObjectKey key) {
     if (!expectations.areMet(CLUSTER)) {
-      return BUSY;
+      return RECHECK_SOON;
     }
     var now = context.clock().instant();
     postponedUntil.values().removeIf(now::isAfter);
@@ -95,7 +95,7 @@ public final class RebalanceController implements Controller {
       case Step.Evict evict -> evict(evict);
       case Step.Cancel cancel -> cancel(cancel);
     }
-    return step instanceof Step.Idle ? Outcome.SETTLED : BUSY;
+    return step instanceof Step.Idle ? Outcome.SETTLED : RECHECK_SOON;
   }
 
   private Replicas replicas(ReplicaSet set) {
@@ -114,7 +114,7 @@ public final class RebalanceController implements Controller {
   }
 
   private boolean hasRoom(Node node, Pod pod) {
-    var running = pods.onNode(node.name()).stream().filter(each -> !PodPhases.isEnded(each)).toList();
+    var running = pods.onNode(node.name()).stream().filter(each -> !PodPhases.isTerminal(each)).toList();
     var own = PodAmounts.requests(pod.spec());
     var wanted = running.stream().map(each -> PodAmounts.requests(each.spec())).reduce(own, Amounts::plus);
     var allocatable = Amounts.of(node.status().allocatable());
@@ -127,16 +127,16 @@ public final class RebalanceController implements Controller {
     var surge = Templates.pod(set.spec().template(), set);
     surge.editMetadata().editAnnotations().put(SurgePods.REPLACES, step.old().uid());
     try {
-      noteAttempts(step.old(), step.attempts());
+      recordAttempts(step.old(), step.attempts());
       var created = context.client().create(Pod.TYPE, set.namespace(), surge);
-      expectations.created(CLUSTER, created);
+      expectations.expectCreation(CLUSTER, created);
       context.events().record(set, EventType.NORMAL, "Rebalancing", "Created pod %s to replace %s on node %s"
           .formatted(created.name(), step.old().name(), step.old().spec().nodeName()));
     } catch (Refusal refusal) {
       if (refusal.code() >= 500) {
         throw refusal;
       }
-      postponedUntil.put(set.uid(), now.plus(AFTER_REFUSAL));
+      postponedUntil.put(set.uid(), now.plus(REFUSAL_BACKOFF));
       reportKept(set, step.old(), refusal.text());
     }
   }
@@ -148,7 +148,7 @@ public final class RebalanceController implements Controller {
     eviction.editMetadata().setName(old.name()).setNamespace(old.namespace());
     eviction.editDeleteOptions().editPreconditions().setUid(old.uid());
     context.client().post(Pod.TYPE, ObjectKey.of(old), "eviction", eviction);
-    expectations.deleted(CLUSTER, old);
+    expectations.expectDeletion(CLUSTER, old);
     context.events().record(step.replicas().set(), EventType.NORMAL, "Rebalanced",
         "Evicted pod %s from node %s; %s is ready on node %s"
             .formatted(old.name(), old.spec().nodeName(), step.surge().name(), step.surge().spec().nodeName()));
@@ -156,16 +156,17 @@ public final class RebalanceController implements Controller {
 
   private void cancel(Step.Cancel step) {
     try {
-      step.attempts().ifPresent(attempts -> noteAttempts(step.old(), attempts));
+      step.attempts().ifPresent(attempts -> recordAttempts(step.old(), attempts));
       delayStop(step.surge());
     } finally {
-      context.client().deleteIfThere(Pod.TYPE, ObjectKey.of(step.surge()), Deletion.usual().ifUid(step.surge().uid()));
-      expectations.deleted(CLUSTER, step.surge());
+      context.client().deleteIfExists(Pod.TYPE, ObjectKey.of(step.surge()), Deletion.defaults()
+          .ifUid(step.surge().uid()));
+      expectations.expectDeletion(CLUSTER, step.surge());
     }
     reportKept(step.replicas().set(), step.old(), step.reason());
   }
 
-  private void noteAttempts(Pod old, String attempts) {
+  private void recordAttempts(Pod old, String attempts) {
     annotate(old, RebalancePlan.ATTEMPTS, attempts);
   }
 
@@ -178,7 +179,7 @@ public final class RebalanceController implements Controller {
   private void annotate(Pod pod, String key, String value) {
     var patch = Pod.empty();
     patch.editMetadata().setUid(pod.uid()).editAnnotations().put(key, value);
-    expectations.changed(CLUSTER, context.client().patch(Pod.TYPE, ObjectKey.of(pod), Patch.merge(patch)));
+    expectations.expectUpdate(CLUSTER, context.client().patch(Pod.TYPE, ObjectKey.of(pod), Patch.merge(patch)));
   }
 
   private void reportKept(ReplicaSet set, Pod old, String reason) {

@@ -32,7 +32,7 @@ final class RebalancePlan {
 
   static final Duration HEALTHY_MIN = Duration.ofMinutes(1);
   /** The default progress deadline of a Deployment. */
-  static final Duration MOVE_MAX = Duration.ofMinutes(10);
+  static final Duration MOVE_TIMEOUT = Duration.ofMinutes(10);
   private static final int ATTEMPTS_MAX = 3;
   /** A node that has become Ready within this time after its registration is new, and has not returned. */
   private static final Duration FIRST_START_MAX = Duration.ofSeconds(30);
@@ -52,15 +52,15 @@ final class RebalancePlan {
     record Cancel(Replicas replicas, Pod old, Pod surge, Optional<String> attempts, String reason) implements Step {}
   }
 
-  private record Return(Node node, Instant registered, Instant ready) {
-    boolean missed(Pod pod) {
+  private record ReturnedNode(Node node, Instant registered, Instant ready) {
+    boolean predates(Pod pod) {
       var created = created(pod);
       return !created.isBefore(registered) && !created.isAfter(ready);
     }
   }
 
   private final Map<String, Node> nodes;
-  private final List<Return> returns;
+  private final List<ReturnedNode> returns;
   private final Predicate<Pod> mayMove;
   private final BiPredicate<Node, Pod> hasRoom;
   private final Instant now;
@@ -80,13 +80,13 @@ final class RebalancePlan {
   }
 
   /** A node has returned when it is Ready, and the others reach its pods. */
-  private static Optional<Return> returnOf(Node node, Instant now) {
+  private static Optional<ReturnedNode> returnOf(Node node, Instant now) {
     var registered = node.metadata().creationTimestamp().orElse(now);
     return node.status().condition("Ready").filter(ready -> ready.isTrue() && !PodNetworkLossController.isTainted(node))
         .flatMap(ready -> ready.lastTransitionTime())
         .map(ready -> PodNetworkLossController.recovery(node).filter(ready::isBefore).orElse(ready))
         .filter(since -> since.isAfter(registered.plus(FIRST_START_MAX)) && !since.isAfter(now.minus(HEALTHY_MIN)))
-        .map(since -> new Return(node, registered, since));
+        .map(since -> new ReturnedNode(node, registered, since));
   }
 
   /** @param mayStart whether a new move may start for a set */
@@ -112,7 +112,7 @@ final class RebalancePlan {
   }
 
   private Step proceed(Replicas replicas, Pod old, Pod surge) {
-    if (replicas.refusesSurge() || old.annotation(Replicas.ANNOTATION).equals("false")) {
+    if (replicas.forbidsSurge() || old.annotation(Replicas.ANNOTATION).equals("false")) {
       return new Step.Cancel(replicas, old, surge, Optional.empty(), "the workload has changed");
     }
     var failure = failure(replicas, old, surge);
@@ -125,7 +125,7 @@ final class RebalancePlan {
   }
 
   private Optional<String> failure(Replicas replicas, Pod old, Pod surge) {
-    if (PodPhases.isEnded(surge)) {
+    if (PodPhases.isTerminal(surge)) {
       return Optional.of("the new pod has terminated");
     }
     if (surge.status().condition("PodScheduled").filter(each -> each.reason().equals("Unschedulable")).isPresent()) {
@@ -134,40 +134,40 @@ final class RebalancePlan {
     if (!surge.spec().nodeName().isEmpty() && !improves(replicas.counted(), old, node(surge))) {
       return Optional.of("the scheduler chose node " + surge.spec().nodeName() + ", which spreads the pods no better");
     }
-    return now.isBefore(created(surge).plus(MOVE_MAX)) ? Optional.empty() : Optional.of(
-        "the pods were not ready, or the eviction was refused, for " + MOVE_MAX.toMinutes() + " minutes");
+    return now.isBefore(created(surge).plus(MOVE_TIMEOUT)) ? Optional.empty() : Optional.of(
+        "the pods were not ready, or the eviction was refused, for " + MOVE_TIMEOUT.toMinutes() + " minutes");
   }
 
   private Optional<Step> start(Replicas replicas) {
     var pods = replicas.counted();
     var perNode = pods.stream().collect(groupingBy(pod -> pod.spec().nodeName(), counting()));
-    if (perNode.size() == pods.size() || replicas.refusesSurge() || !replicas.isSteady(now)
+    if (perNode.size() == pods.size() || replicas.forbidsSurge() || !replicas.isSteady(now)
         || replicas.isStopping(now)) {
       return Optional.empty();
     }
-    ToLongFunction<Pod> crowd = pod -> perNode.getOrDefault(pod.spec().nodeName(), 0L);
-    var crowdedFirst = pods.stream().sorted(comparingLong(crowd).reversed().thenComparing(Pod::name)).toList();
-    for (var back : returns) {
-      long there = perNode.getOrDefault(back.node().name(), 0L);
-      int attempts = attempts(pods, back);
-      var old = crowdedFirst.stream().takeWhile(pod -> crowd.applyAsLong(pod) > there + 1)
-          .filter(pod -> attempts < ATTEMPTS_MAX && moves(pods, pod, back)).findFirst();
+    ToLongFunction<Pod> podsOnNode = pod -> perNode.getOrDefault(pod.spec().nodeName(), 0L);
+    var crowdedFirst = pods.stream().sorted(comparingLong(podsOnNode).reversed().thenComparing(Pod::name)).toList();
+    for (var returned : returns) {
+      long onReturned = perNode.getOrDefault(returned.node().name(), 0L);
+      int attempts = attempts(pods, returned);
+      var old = crowdedFirst.stream().takeWhile(pod -> podsOnNode.applyAsLong(pod) > onReturned + 1)
+          .filter(pod -> attempts < ATTEMPTS_MAX && shouldMove(pods, pod, returned)).findFirst();
       if (old.isPresent()) {
-        return Optional.of(new Step.Start(replicas, old.get(), back.ready() + "/" + (attempts + 1)));
+        return Optional.of(new Step.Start(replicas, old.get(), returned.ready() + "/" + (attempts + 1)));
       }
     }
     return Optional.empty();
   }
 
-  private boolean moves(List<Pod> pods, Pod pod, Return back) {
-    return back.missed(pod) && !pod.annotation(Replicas.ANNOTATION).equals("false")
-        && !back.node().spec().unschedulable() && Placement.accepts(back.node(), pod.spec())
-        && improves(pods, pod, back.node()) && hasRoom.test(back.node(), pod) && mayMove.test(pod);
+  private boolean shouldMove(List<Pod> pods, Pod pod, ReturnedNode returned) {
+    return returned.predates(pod) && !pod.annotation(Replicas.ANNOTATION).equals("false")
+        && !returned.node().spec().unschedulable() && Placement.accepts(returned.node(), pod.spec())
+        && improves(pods, pod, returned.node()) && hasRoom.test(returned.node(), pod) && mayMove.test(pod);
   }
 
   /** Attempts for a later return count too: the scheduler could already choose this node then. */
-  private static int attempts(List<Pod> pods, Return back) {
-    var since = back.ready().toString(); // Times in this form sort as text.
+  private static int attempts(List<Pod> pods, ReturnedNode returned) {
+    var since = returned.ready().toString(); // Times in this form sort as text.
     return pods.stream().map(pod -> pod.annotation(ATTEMPTS).split("/", 2))
         .filter(parts -> parts.length == 2 && parts[0].compareTo(since) >= 0 && parts[1].matches("\\d"))
         .mapToInt(parts -> Integer.parseInt(parts[1])).max().orElse(0);

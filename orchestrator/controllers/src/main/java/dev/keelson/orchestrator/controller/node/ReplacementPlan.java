@@ -28,15 +28,15 @@ final class ReplacementPlan {
   static boolean isReplaceable(Pod pod, PodSpec template, List<Node> nodes) {
     var taint = Taint.empty().setKey(Taints.UNREACHABLE).setEffect(TaintEffect.NO_EXECUTE);
     var spec = pod.spec();
-    return !pod.isDeleting() && !PodPhases.isEnded(pod) && !Fencing.isRequested(pod)
+    return !pod.isDeleting() && !PodPhases.isTerminal(pod) && !Fencing.isRequested(pod)
         && template.tolerations().stream().noneMatch(toleration -> Taints.tolerates(toleration, taint))
         && spec.tolerations().stream().filter(toleration -> Taints.tolerates(toleration, taint))
             .map(toleration -> toleration.tolerationSeconds()).toList().equals(List.of(Placement.DEFAULT_TOLERATION))
-        && spec.volumes().stream().allMatch(ReplacementPlan::endsWithPod)
+        && spec.volumes().stream().allMatch(ReplacementPlan::isPodScoped)
         && template.nodeName().isEmpty() && nodes.stream().anyMatch(node -> Placement.accepts(node, spec));
   }
 
-  private static boolean endsWithPod(Volume volume) {
+  private static boolean isPodScoped(Volume volume) {
     return VolumeSources.isPrivate(volume) || volume.hasEphemeral();
   }
 }

@@ -27,12 +27,12 @@ record Replicas(ReplicaSet set, List<Pod> pods, Optional<Deployment> deployment,
   }
 
   /** Whether it must not have a surge pod: that would take a place that a rollout or a missing replica needs. */
-  boolean refusesSurge() {
+  boolean forbidsSurge() {
     return hasRival || set.isDeleting() || set.status().isTrue("ReplicaFailure")
-        || set.annotation(ANNOTATION).equals("false") || deployment.filter(Replicas::refusesSurge).isPresent();
+        || set.annotation(ANNOTATION).equals("false") || deployment.filter(Replicas::forbidsSurge).isPresent();
   }
 
-  private static boolean refusesSurge(Deployment deployment) {
+  private static boolean forbidsSurge(Deployment deployment) {
     var spec = deployment.spec();
     return deployment.annotation(ANNOTATION).equals("false") || spec.paused() || spec.strategy().rollingUpdate()
         .maxSurge().filter(surge -> surge.scaled(spec.replicas().orElse(1), RoundingMode.UP) == 0).isPresent();
@@ -53,7 +53,7 @@ record Replicas(ReplicaSet set, List<Pod> pods, Optional<Deployment> deployment,
 
   /** Whether a pod is within its grace period. One on a dead node may stay for much longer. */
   boolean isStopping(Instant now) {
-    return pods.stream().anyMatch(pod -> !PodPhases.isEnded(pod)
+    return pods.stream().anyMatch(pod -> !PodPhases.isTerminal(pod)
         && pod.metadata().deletionTimestamp().filter(end -> now.isBefore(end.plusSeconds(5))).isPresent());
   }
 }

@@ -27,9 +27,9 @@ record TaintDeletion(ControllerContext context, String eventReason, Condition co
         return; // a new pod with the same name
       }
       var written = Conditions.put(live.editStatus(), condition, context.clock().instant());
-      Conditions.observe(written, live);
+      Conditions.stampGeneration(written, live);
       client.updateStatus(Pod.TYPE, live);
-      client.delete(Pod.TYPE, key, Deletion.usual().ifUid(pod.uid()));
+      client.delete(Pod.TYPE, key, Deletion.defaults().ifUid(pod.uid()));
     } catch (Refusal refusal) {
       if (refusal.reason() != Reason.NOT_FOUND) {
         throw refusal;

@@ -28,7 +28,7 @@ public final class TaintEvictionController implements Controller {
   private final Lister<Node> nodes;
 
   /** Pods that have to be evicted later. */
-  private final Map<ObjectKey, Sightings> waiting = new ConcurrentHashMap<>();
+  private final Map<ObjectKey, TaintTimes> waiting = new ConcurrentHashMap<>();
 
   public TaintEvictionController(ControllerContext context) {
     this.deletion = new TaintDeletion(context, "TaintManagerEviction", new Condition("DisruptionTarget", "True",
@@ -46,16 +46,16 @@ public final class TaintEvictionController implements Controller {
 
   @Override
   public void watch(Sources sources) {
-    sources.on(Pod.TYPE, pod -> concerns(pod) ? Stream.of(ObjectKey.of(pod)) : Stream.empty());
+    sources.on(Pod.TYPE, pod -> needsCheck(pod) ? Stream.of(ObjectKey.of(pod)) : Stream.empty());
     sources.on(Node.TYPE, (before, after) -> {
       if (after.isPresent() && !before.map(EvictionPlan::taints).equals(after.map(EvictionPlan::taints))) {
-        pods.onNode(after.get().name()).stream().map(ObjectKey::of).forEach(sources::wake);
+        pods.onNode(after.get().name()).stream().map(ObjectKey::of).forEach(sources::enqueue);
       }
     });
   }
 
   /** Whether the pod needs a check. Most pods are on nodes without NoExecute taints. */
-  private boolean concerns(Pod pod) {
+  private boolean needsCheck(Pod pod) {
     return waiting.containsKey(ObjectKey.of(pod))
         || node(pod).filter(node -> !EvictionPlan.taints(node).isEmpty()).isPresent();
   }
@@ -74,9 +74,9 @@ public final class TaintEvictionController implements Controller {
     }
     var now = clock.instant();
     var taints = EvictionPlan.taints(node.get());
-    var seen = Sightings.of(Optional.ofNullable(waiting.get(key)), pod.get(), taints, now);
+    var seen = TaintTimes.of(Optional.ofNullable(waiting.get(key)), pod.get(), taints, now);
     return switch (EvictionPlan.stay(pod.get(), taints, seen)) {
-      case Stay.ForEver() -> {
+      case Stay.Forever() -> {
         if (waiting.remove(key) != null) {
           events.record(pod.get(), EventType.NORMAL, "TaintManagerEviction", "Cancelling deletion of Pod " + key);
         }

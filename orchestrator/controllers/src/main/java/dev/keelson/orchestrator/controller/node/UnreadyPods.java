@@ -37,7 +37,7 @@ final class UnreadyPods {
     marked.remove(node);
   }
 
-  void follow(Node node) {
+  void syncPods(Node node) {
     var name = node.name();
     var ready = node.status().condition("Ready");
     if (ready.isEmpty() || ready.get().isTrue()) {
@@ -48,16 +48,16 @@ final class UnreadyPods {
     if (since.equals(marked.get(name))) {
       return;
     }
-    pods.onNode(name).stream().filter(Pods::isReady).forEach(this::mark);
+    pods.onNode(name).stream().filter(Pods::isReady).forEach(this::markNotReady);
     marked.put(name, since);
   }
 
-  private void mark(Pod pod) {
+  private void markNotReady(Pod pod) {
     var desired = pod.copy();
     var ready = pod.status().condition("Ready").orElseThrow();
     var condition = Conditions.put(desired.editStatus(), new Condition("Ready", "False",
         ready.reason(), ready.message()), clock.instant());
-    Conditions.observe(condition, pod);
+    Conditions.stampGeneration(condition, pod);
     events.record(pod, EventType.WARNING, "NodeNotReady", "Node is not ready");
     try {
       client.updateStatus(Pod.TYPE, desired);

@@ -29,14 +29,14 @@ record ZoneStates(Map<String, Zone> byName, Instant at) {
   /**
    * Computes the states by counting all nodes.
    *
-   * @param reports whether a node is Ready and still sends heartbeats
+   * @param isHealthy whether a node is Ready and still sends heartbeats
    */
-  static ZoneStates count(Collection<Node> nodes, Predicate<Node> reports, Instant now) {
+  static ZoneStates count(Collection<Node> nodes, Predicate<Node> isHealthy, Instant now) {
     var ready = new HashMap<String, Integer>();
     var unready = new HashMap<String, Integer>();
     for (var node : nodes) {
       if (!node.metadata().labels().containsKey(EXCLUDED)) {
-        (reports.test(node) ? ready : unready).merge(name(node), 1, Integer::sum);
+        (isHealthy.test(node) ? ready : unready).merge(name(node), 1, Integer::sum);
       }
     }
     var zones = new HashMap<String, Zone>();

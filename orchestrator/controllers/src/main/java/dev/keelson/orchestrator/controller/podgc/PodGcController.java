@@ -42,7 +42,7 @@ public final class PodGcController implements Controller {
   private static final Duration QUARANTINE = Duration.ofSeconds(40);
 
   /** kube-controller-manager's --terminated-pod-gc-threshold. */
-  private static final int ENDED_MAX = 12_500;
+  private static final int TERMINATED_MAX = 12_500;
 
   private static final ObjectKey ALL = ObjectKey.of("pods");
 
@@ -95,48 +95,49 @@ public final class PodGcController implements Controller {
   @Override
   public Outcome reconcile(ObjectKey key) {
     var all = pods.all();
-    var named = all.stream().map(pod -> pod.spec().nodeName()).filter(name -> !name.isEmpty())
+    var nodeNames = all.stream().map(pod -> pod.spec().nodeName()).filter(name -> !name.isEmpty())
         .collect(Collectors.toSet());
-    var gone = gone(named);
+    var deletedNodes = confirmedDeleted(nodeNames);
     if (!missingSince.isEmpty()) {
       due.set(true); // a quarantine ends without an event
     }
     var failures = Stream.of(
-        PodGcPlan.ended(all, ENDED_MAX).stream().map(pod -> attempt(() -> delete(pod))),
+        PodGcPlan.excessTerminated(all, TERMINATED_MAX).stream().map(pod -> attempt(() -> delete(pod))),
         PodGcPlan.outOfService(all, nodes.all()).stream()
-            .map(pod -> attempt(() -> end(pod, "PodGC: node out-of-service"))),
-        PodGcPlan.orphaned(all, gone).stream().map(pod -> attempt(() -> end(pod, "PodGC: node no longer exists"))),
+            .map(pod -> attempt(() -> disruptAndDelete(pod, "PodGC: node out-of-service"))),
+        PodGcPlan.orphaned(all, deletedNodes).stream()
+            .map(pod -> attempt(() -> disruptAndDelete(pod, "PodGC: node no longer exists"))),
         PodGcPlan.unscheduled(all).stream().map(pod -> attempt(() -> failAndDelete(pod, PodStatus.empty()))))
         .flatMap(Function.identity()).flatMap(Optional::stream).toList();
     return failures.isEmpty() ? Outcome.SETTLED : new Outcome.RetryWithBackoff(failures.getFirst());
   }
 
   /** Returns the nodes that were missing for the whole quarantine, and that the API server confirms as deleted. */
-  private Set<String> gone(Set<String> named) {
+  private Set<String> confirmedDeleted(Set<String> nodeNames) {
     var now = clock.instant();
-    named.removeIf(name -> nodes.get(ObjectKey.of(name)).isPresent());
-    missingSince.keySet().retainAll(named);
-    named.forEach(name -> missingSince.putIfAbsent(name, now));
-    named.removeIf(name -> now.isBefore(missingSince.getOrDefault(name, now).plus(quarantine)) || isThere(name));
-    return named;
+    nodeNames.removeIf(name -> nodes.get(ObjectKey.of(name)).isPresent());
+    missingSince.keySet().retainAll(nodeNames);
+    nodeNames.forEach(name -> missingSince.putIfAbsent(name, now));
+    nodeNames.removeIf(name -> now.isBefore(missingSince.getOrDefault(name, now).plus(quarantine)) || nodeExists(name));
+    return nodeNames;
   }
 
-  private boolean isThere(String node) {
+  private boolean nodeExists(String node) {
     return client.find(Node.TYPE, ObjectKey.of(node)).isPresent();
   }
 
   /** Marks the pod as disrupted and failed, because its node will never report, and deletes it. */
-  private void end(Pod pod, String message) {
+  private void disruptAndDelete(Pod pod, String message) {
     var status = PodStatus.empty();
     var disrupted = new Condition("DisruptionTarget", "True", "DeletionByPodGC", message);
-    Conditions.observe(Conditions.put(status, disrupted, clock.instant()), pod);
+    Conditions.stampGeneration(Conditions.put(status, disrupted, clock.instant()), pod);
     failAndDelete(pod, status);
   }
 
   /** A Job that replaces only failed pods keeps its finalizer on a pod until the pod has a final phase. */
   private void failAndDelete(Pod pod, PodStatus status) {
-    if (!PodPhases.isEnded(pod)) {
-      Conditions.observe(status.setPhase(PodPhase.FAILED), pod);
+    if (!PodPhases.isTerminal(pod)) {
+      Conditions.stampGeneration(status.setPhase(PodPhase.FAILED), pod);
       var body = Pod.empty().setStatus(status);
       body.editMetadata().setUid(pod.uid());
       client.patch(Pod.TYPE, ObjectKey.of(pod), Patch.strategic(body).status());
@@ -145,7 +146,7 @@ public final class PodGcController implements Controller {
   }
 
   private void delete(Pod pod) {
-    client.delete(Pod.TYPE, ObjectKey.of(pod), Deletion.usual().graceSeconds(0).ifUid(pod.uid()));
+    client.delete(Pod.TYPE, ObjectKey.of(pod), Deletion.defaults().graceSeconds(0).ifUid(pod.uid()));
   }
 
   /** Returns a refusal instead of throwing it, so that one pod does not block the others. */

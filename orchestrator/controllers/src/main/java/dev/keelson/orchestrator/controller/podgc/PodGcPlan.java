@@ -15,16 +15,16 @@ final class PodGcPlan {
   private PodGcPlan() {}
 
   /** Returns the oldest terminated pods in excess of {@code endedMax}. */
-  static List<Pod> ended(Collection<Pod> pods, int endedMax) {
-    var ended = pods.stream().filter(pod -> PodPhases.isEnded(pod) && !pod.isDeleting())
+  static List<Pod> excessTerminated(Collection<Pod> pods, int endedMax) {
+    var terminated = pods.stream().filter(pod -> PodPhases.isTerminal(pod) && !pod.isDeleting())
         .sorted(Comparator.comparing((Pod pod) -> pod.metadata().creationTimestampText())
             .thenComparing(Pod::name))
         .toList();
-    return ended.subList(0, Math.max(0, ended.size() - endedMax));
+    return terminated.subList(0, Math.max(0, terminated.size() - endedMax));
   }
 
-  static List<Pod> orphaned(Collection<Pod> pods, Set<String> goneNodes) {
-    return pods.stream().filter(pod -> goneNodes.contains(pod.spec().nodeName())).toList();
+  static List<Pod> orphaned(Collection<Pod> pods, Set<String> deletedNodes) {
+    return pods.stream().filter(pod -> deletedNodes.contains(pod.spec().nodeName())).toList();
   }
 
   /** Returns the terminating pods that were never scheduled. */

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Executes {@link Claims}: writes the owner references of children. Thread-safe. */
+/** Executes {@link AdoptionPlan}: writes the owner references of children. Thread-safe. */
 public final class Adoption<T extends ApiObject> {
   private final ApiClient client;
   private final ObjectType<?> owners;
@@ -32,7 +32,7 @@ public final class Adoption<T extends ApiObject> {
    * @throws Refusal if a child could not be changed; earlier changes remain
    */
   public List<T> claim(ApiObject owner, LabelSelector selector, Collection<T> candidates) {
-    var claims = Claims.of(owner, selector, candidates);
+    var claims = AdoptionPlan.of(owner, selector, candidates);
     for (var child : claims.releasable()) {
       release(child, owner);
     }
@@ -47,28 +47,29 @@ public final class Adoption<T extends ApiObject> {
   }
 
   private boolean mayAdopt(ApiObject owner) {
-    var now = client.get(owners, ObjectKey.of(owner));
-    return now.uid().equals(owner.uid()) && !now.isDeleting();
+    var current = client.get(owners, ObjectKey.of(owner));
+    return current.uid().equals(owner.uid()) && !current.isDeleting();
   }
 
   private void adopt(T child, ApiObject owner, List<T> claimed) {
     try {
-      claimed.add(client.patch(children, ObjectKey.of(child), Patch.strategic(Claims.adopting(child, owner))));
+      claimed.add(client.patch(children, ObjectKey.of(child),
+          Patch.strategic(AdoptionPlan.adoptionPatch(child, owner))));
     } catch (Refusal refusal) {
-      ignoreGone(refusal);
+      ignoreDeleted(refusal);
     }
   }
 
   private void release(T child, ApiObject owner) {
     try {
-      client.patch(children, ObjectKey.of(child), Patch.strategic(Claims.releasing(child, owner)));
+      client.patch(children, ObjectKey.of(child), Patch.strategic(AdoptionPlan.releasePatch(child, owner)));
     } catch (Refusal refusal) {
-      ignoreGone(refusal);
+      ignoreDeleted(refusal);
     }
   }
 
   /** Ignores a deleted child. INVALID means that its name now belongs to an object with another UID. */
-  private static void ignoreGone(Refusal refusal) {
+  private static void ignoreDeleted(Refusal refusal) {
     if (refusal.reason() != Reason.NOT_FOUND && refusal.reason() != Reason.INVALID) {
       throw refusal;
     }

@@ -40,14 +40,14 @@ public final class Conditions {
   }
 
   /** Records which generation of the pod a condition is about. Servers before 1.34 drop that. */
-  public static void observe(PodCondition condition, Pod pod) {
+  public static void stampGeneration(PodCondition condition, Pod pod) {
     if (pod.metadata().generation() > 0) {
       condition.setObservedGeneration(pod.metadata().generation());
     }
   }
 
   /** Records which generation of the pod a status is about. */
-  public static void observe(PodStatus status, Pod pod) {
+  public static void stampGeneration(PodStatus status, Pod pod) {
     if (pod.metadata().generation() > 0) {
       status.setObservedGeneration(pod.metadata().generation());
     }

@@ -85,7 +85,7 @@ public final class DeletionOrder {
     var text = pod.annotation(COST);
     try {
       return text.isEmpty() ? 0 : Integer.parseInt(text);
-    } catch (NumberFormatException nonsense) {
+    } catch (NumberFormatException malformed) {
       return 0;
     }
   }

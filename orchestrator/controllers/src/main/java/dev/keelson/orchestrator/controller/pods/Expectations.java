@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * in Kubernetes, because a child that was created and deleted while the watch was interrupted is never seen.
  *
  * <p>Thread-safe. The reconciliation of an owner adds and queries its entries, and the informer's thread calls
- * {@link #seen}. An owner has at most the writes of one reconciliation pending.
+ * {@link #observeChild}. An owner has at most the writes of one reconciliation pending.
  */
 public final class Expectations {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -65,23 +65,23 @@ public final class Expectations {
       }
     }
 
-    void see(String uid) {
+    void markObserved(String uid) {
       seen.add(uid);
       open.computeIfPresent(uid, (_, write) -> write.kind() == Kind.CREATED ? null : write);
     }
   }
 
-  public void created(ObjectKey owner, ApiObject child) {
+  public void expectCreation(ObjectKey owner, ApiObject child) {
     expect(owner, child, Kind.CREATED);
   }
 
   /** Expects the cache to reach this version of the child. */
-  public void changed(ObjectKey owner, ApiObject child) {
+  public void expectUpdate(ObjectKey owner, ApiObject child) {
     expect(owner, child, Kind.CHANGED);
   }
 
   /** Expects the cache to show the child as terminating or gone. */
-  public void deleted(ObjectKey owner, ApiObject child) {
+  public void expectDeletion(ObjectKey owner, ApiObject child) {
     expect(owner, child, Kind.DELETED);
   }
 
@@ -90,10 +90,10 @@ public final class Expectations {
   }
 
   /** Fulfils an expected creation, even if the child is deleted later. Call it for each added or changed child. */
-  public void seen(ObjectKey owner, ApiObject child) {
+  public void observeChild(ObjectKey owner, ApiObject child) {
     var pending = byOwner.get(owner);
     if (pending != null) {
-      pending.see(child.uid());
+      pending.markObserved(child.uid());
     }
   }
 

@@ -12,11 +12,11 @@ final class Fnv {
     this.multipliesFirst = multipliesFirst;
   }
 
-  static Fnv one() {
+  static Fnv fnv1() {
     return new Fnv(true);
   }
 
-  static Fnv oneA() {
+  static Fnv fnv1a() {
     return new Fnv(false);
   }
 

@@ -9,7 +9,7 @@ final class GoQuantity {
   private static final String DECIMAL = "num kMGTPE";
 
   /** The index of "no suffix" in {@link #DECIMAL}. */
-  private static final int ONE = 3;
+  private static final int NO_SUFFIX_INDEX = 3;
 
   private GoQuantity() {}
 
@@ -27,7 +27,7 @@ final class GoQuantity {
       return print(digits, Integer.parseInt(parts.group(4)), text, "DecimalExponent");
     }
     var suffix = parts.group(3);
-    return print(digits, suffix == null ? 0 : 3 * (DECIMAL.indexOf(suffix) - ONE), text, "DecimalSI");
+    return print(digits, suffix == null ? 0 : 3 * (DECIMAL.indexOf(suffix) - NO_SUFFIX_INDEX), text, "DecimalSI");
   }
 
   private static String print(long digits, int scale, String text, String format) {

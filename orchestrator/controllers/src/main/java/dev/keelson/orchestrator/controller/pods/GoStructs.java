@@ -14,7 +14,7 @@ import java.util.Set;
 
 /** The fields of Kubernetes' Go structs, from {@code pod-template.txt}. */
 record GoStructs(Map<String, List<Field>> byName) {
-  static final GoStructs OF_PODS = read();
+  static final GoStructs POD_TEMPLATE = read();
 
   private static final Set<String> PREDECLARED = Set.of("string", "bool", "int32", "int64");
 
@@ -48,15 +48,15 @@ record GoStructs(Map<String, List<Field>> byName) {
   }
 
   boolean has(String type) {
-    return byName.containsKey(bare(type));
+    return byName.containsKey(withoutPackage(type));
   }
 
   List<Field> fields(String type) {
-    return byName.getOrDefault(bare(type), List.of());
+    return byName.getOrDefault(withoutPackage(type), List.of());
   }
 
   /** Members of an object that the struct has no field for, in alphabetical order. */
-  List<String> unknown(String type, JsonNode object) {
+  List<String> unknownFields(String type, JsonNode object) {
     if (object.isEmpty()) {
       return List.of();
     }
@@ -75,25 +75,25 @@ record GoStructs(Map<String, List<Field>> byName) {
     }
   }
 
-  private static String bare(String type) {
+  private static String withoutPackage(String type) {
     return type.startsWith("metav1.") ? type.substring("metav1.".length()) : type;
   }
 
   /** Formats a type as Go's reflection does, with the package name unless the type is predeclared. */
-  static String printed(String type) {
+  static String goTypeName(String type) {
     if (type.startsWith("*")) {
-      return "*" + printed(type.substring(1));
+      return "*" + goTypeName(type.substring(1));
     }
     if (type.startsWith("[]")) {
-      return "[]" + printed(type.substring(2));
+      return "[]" + goTypeName(type.substring(2));
     }
     if (type.startsWith("map[")) {
       int end = type.indexOf(']');
-      return "map[" + printed(type.substring("map[".length(), end)) + "]" + printed(type.substring(end + 1));
+      return "map[" + goTypeName(type.substring("map[".length(), end)) + "]" + goTypeName(type.substring(end + 1));
     }
     if (type.contains(".") && !type.startsWith("metav1.")) {
       return type;
     }
-    return PREDECLARED.contains(type) ? type : "v1." + bare(type);
+    return PREDECLARED.contains(type) ? type : "v1." + withoutPackage(type);
   }
 }

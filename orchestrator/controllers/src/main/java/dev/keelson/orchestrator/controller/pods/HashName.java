@@ -23,7 +23,7 @@ public final class HashName {
    * @param collisions the number of hash collisions so far, if there were any
    */
   public static String ofTemplate(PodTemplateSpec template, OptionalInt collisions) {
-    var hash = Fnv.oneA();
+    var hash = Fnv.fnv1a();
     hash.add(TemplateDump.of(template.json()).getBytes(StandardCharsets.UTF_8));
     collisions.ifPresent(hash::addLong);
     return encode(Integer.toUnsignedString(hash.value()));
@@ -31,7 +31,7 @@ public final class HashName {
 
   /** Hashes the patch in a ControllerRevision (kubernetes' HashControllerRevision). */
   public static String ofPatch(JsonNode patch, int collisions) {
-    var hash = Fnv.one();
+    var hash = Fnv.fnv1();
     hash.add(JsonText.compact(Trees.sorted(patch)));
     hash.add(Integer.toString(collisions).getBytes(StandardCharsets.UTF_8));
     return encode(Integer.toUnsignedString(hash.value()));

@@ -24,7 +24,7 @@ public final class Orphans<T extends ApiObject> {
   }
 
   /** Must be called for each added or changed object. */
-  public void noted(T object) {
+  public void observe(T object) {
     var key = ObjectKey.of(object);
     if (OwnerReferences.controllerUid(object).isEmpty()) {
       byNamespace.computeIfAbsent(key.namespace(), _ -> ConcurrentHashMap.newKeySet()).add(key);

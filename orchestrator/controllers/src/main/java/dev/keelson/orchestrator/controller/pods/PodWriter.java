@@ -11,7 +11,7 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 
 /** Creates and deletes pods, and records events for their owner (kubernetes' RealPodControl). */
 public final class PodWriter {
-  private static final String NAMESPACE_ENDS = "NamespaceTerminating";
+  private static final String NAMESPACE_TERMINATING = "NamespaceTerminating";
 
   private final ApiClient client;
   private final EventRecorder events;
@@ -33,7 +33,7 @@ public final class PodWriter {
       events.record(owner, EventType.NORMAL, "SuccessfulCreate", "Created pod: " + created.name());
       return created;
     } catch (Refusal refusal) {
-      if (!isNamespaceEnding(refusal)) {
+      if (!isTerminatingNamespace(refusal)) {
         events.record(owner, EventType.WARNING, "FailedCreate", "Error creating: " + refusal.text());
       }
       throw refusal;
@@ -48,7 +48,7 @@ public final class PodWriter {
   public void delete(Pod pod, ApiObject owner) {
     var name = pod.name();
     try {
-      if (client.deleteIfThere(Pod.TYPE, ObjectKey.of(pod), Deletion.background().ifUid(pod.uid()))) {
+      if (client.deleteIfExists(Pod.TYPE, ObjectKey.of(pod), Deletion.background().ifUid(pod.uid()))) {
         events.record(owner, EventType.NORMAL, "SuccessfulDelete", "Deleted pod: " + name);
       }
     } catch (Refusal refusal) {
@@ -58,9 +58,9 @@ public final class PodWriter {
   }
 
   /** Whether the failure is due to a terminating namespace, so that a retry is pointless. */
-  public static boolean isNamespaceEnding(RuntimeException failure) {
+  public static boolean isTerminatingNamespace(RuntimeException failure) {
     return failure instanceof Refusal refusal && refusal.details().stream()
         .flatMap(details -> details.causes().stream())
-        .anyMatch(cause -> cause.reason().equals(NAMESPACE_ENDS));
+        .anyMatch(cause -> cause.reason().equals(NAMESPACE_TERMINATING));
   }
 }

@@ -15,7 +15,7 @@ public final class Pods {
 
   /** Whether the pod counts as a replica: it has not terminated, and is not being deleted. */
   public static boolean isActive(Pod pod) {
-    return !PodPhases.isEnded(pod) && !pod.isDeleting();
+    return !PodPhases.isTerminal(pod) && !pod.isDeleting();
   }
 
   public static boolean isReady(Pod pod) {

@@ -34,7 +34,7 @@ public final class SlowStart {
     int batch = FIRST_BATCH;
     while (done < tasks.size()) {
       var next = tasks.subList(done, Math.min(tasks.size(), done + batch));
-      var failures = together(next);
+      var failures = runBatch(next);
       done += next.size();
       if (!failures.isEmpty()) {
         return new Result(done - failures.size(), Optional.of(failures.getFirst()));
@@ -45,15 +45,15 @@ public final class SlowStart {
   }
 
   /** Runs all tasks even if some fail, and returns the failures. */
-  public List<RuntimeException> all(List<? extends Runnable> tasks) {
+  public List<RuntimeException> runAll(List<? extends Runnable> tasks) {
     var failures = new ArrayList<RuntimeException>();
     for (var done = 0; done < tasks.size(); done += BATCH_MAX) {
-      failures.addAll(together(tasks.subList(done, Math.min(tasks.size(), done + BATCH_MAX))));
+      failures.addAll(runBatch(tasks.subList(done, Math.min(tasks.size(), done + BATCH_MAX))));
     }
     return failures;
   }
 
-  private List<RuntimeException> together(List<? extends Runnable> tasks) {
+  private List<RuntimeException> runBatch(List<? extends Runnable> tasks) {
     if (tasks.size() == 1) {
       return runOne(tasks.getFirst());
     }

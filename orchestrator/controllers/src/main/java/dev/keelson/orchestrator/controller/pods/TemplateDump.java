@@ -11,7 +11,7 @@ import java.util.TreeMap;
 final class TemplateDump {
   private static final String NIL = "<nil>";
 
-  private final GoStructs structs = GoStructs.OF_PODS;
+  private final GoStructs structs = GoStructs.POD_TEMPLATE;
   private final StringBuilder text = new StringBuilder();
 
   private TemplateDump() {}
@@ -25,7 +25,7 @@ final class TemplateDump {
   /** Prints a value, with its type if {@code named}. Go omits the type of elements and pointer targets. */
   private void value(JsonNode node, String type, boolean named) {
     if (named) {
-      text.append('(').append(GoStructs.printed(type)).append(')');
+      text.append('(').append(GoStructs.goTypeName(type)).append(')');
     }
     if (type.startsWith("*")) {
       if (isAbsent(node)) {
@@ -88,7 +88,7 @@ final class TemplateDump {
     for (Field field : structs.fields(type)) {
       text.append(separator).append(field.name()).append(':');
       if (field.isEmbedded()) {
-        text.append('(').append(GoStructs.printed(field.type())).append(')');
+        text.append('(').append(GoStructs.goTypeName(field.type())).append(')');
         struct(node, field.type());
       } else {
         value(node.path(field.json()), field.type(), true);
@@ -99,7 +99,7 @@ final class TemplateDump {
   }
 
   private void unknown(JsonNode node, String type) {
-    for (var name : structs.unknown(type, node)) {
+    for (var name : structs.unknownFields(type, node)) {
       text.append(' ').append(name).append(':').append(node.path(name));
     }
   }

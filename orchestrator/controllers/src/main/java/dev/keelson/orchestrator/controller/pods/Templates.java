@@ -31,6 +31,6 @@ public final class Templates {
 
   /** Returns the generateName: the owner's name, plus a dash if that gives a valid name. */
   private static String prefix(String owner) {
-    return Names.subdomain(owner + "-0").isEmpty() ? owner + "-" : owner;
+    return Names.subdomainErrors(owner + "-0").isEmpty() ? owner + "-" : owner;
   }
 }

@@ -3,7 +3,7 @@
  * creation from a template, and expected changes.
  *
  * <p>Start at {@link dev.keelson.orchestrator.controller.pods.Pods} for the state, and at
- * {@link dev.keelson.orchestrator.controller.pods.Claims} for ownership.
+ * {@link dev.keelson.orchestrator.controller.pods.AdoptionPlan} for ownership.
  * {@link dev.keelson.orchestrator.controller.pods.Expectations} and
  * {@link dev.keelson.orchestrator.controller.pods.Orphans} are shared by informer threads and controller workers; the
  * rest runs on the calling worker.

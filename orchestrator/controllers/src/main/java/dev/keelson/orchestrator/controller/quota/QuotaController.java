@@ -15,7 +15,7 @@ import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.pod.PodPhases;
 import dev.keelson.orchestrator.pod.Resizing;
 import dev.keelson.orchestrator.quota.DeviceClaimLookup;
-import dev.keelson.orchestrator.quota.QuotaCount;
+import dev.keelson.orchestrator.quota.QuotaUsage;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -37,27 +37,27 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A new object increases the usage first, and appears in the watch later. So a count may miss an object that is
  * already included, and writing that count could allow exceeding the quota. Therefore usage is only reduced if it was
- * already there at a previous count, at least {@link #GATHERING} ago.
+ * already there at a previous count, at least {@link #RECOUNT_DELAY} ago.
  */
 public final class QuotaController implements Controller {
   /** kube-controller-manager's --resource-quota-sync-period. */
-  private static final Duration RECOUNT = Duration.ofMinutes(5);
+  private static final Duration RECOUNT_PERIOD = Duration.ofMinutes(5);
 
   /** The delay before a recount. Changes come in bursts, and new objects may not be in the cache yet. */
-  private static final Duration GATHERING = Duration.ofMillis(500);
+  private static final Duration RECOUNT_DELAY = Duration.ofMillis(500);
 
   /** The usage that a count wrote to a quota's status, and when. */
-  private record Account(Amounts used, Instant at) {}
+  private record LastCount(Amounts used, Instant at) {}
 
-  private static final Account NEVER = new Account(Amounts.NONE, Instant.MIN);
+  private static final LastCount NEVER = new LastCount(Amounts.NONE, Instant.MIN);
 
   private final ApiClient client;
   private final InstantSource clock;
   private final Informers informers;
   private final Lister<ResourceQuota> quotas;
   private final Lister<Pod> pods;
-  private final Countables countables;
-  private final Map<ObjectKey, Account> accounts = new ConcurrentHashMap<>();
+  private final CountedObjects countables;
+  private final Map<ObjectKey, LastCount> lastCounts = new ConcurrentHashMap<>();
 
   public QuotaController(ControllerContext context) {
     this.client = context.client();
@@ -65,7 +65,7 @@ public final class QuotaController implements Controller {
     this.informers = context.informers();
     this.quotas = informers.of(ResourceQuota.TYPE);
     this.pods = context.informers().of(Pod.TYPE);
-    this.countables = new Countables(client, context.informers());
+    this.countables = new CountedObjects(client, context.informers());
   }
 
   @Override
@@ -78,27 +78,27 @@ public final class QuotaController implements Controller {
     // A change of the status alone is usage of an object that may not be in the cache yet.
     sources.on(ResourceQuota.TYPE, (before, after) -> {
       if (!before.map(ResourceQuota::spec).equals(after.map(ResourceQuota::spec))) {
-        after.or(() -> before).map(ObjectKey::of).ifPresent(sources::wake);
+        after.or(() -> before).map(ObjectKey::of).ifPresent(sources::enqueue);
       }
     });
-    countables.follow(type -> follow(sources, type), type -> {
-      follow(sources, type);
-      Runnable recount = () -> quotas.all().forEach(quota -> sources.wakeAfter(ObjectKey.of(quota), GATHERING));
+    countables.subscribe(type -> watchType(sources, type), type -> {
+      watchType(sources, type);
+      Runnable recount = () -> quotas.all().forEach(quota -> sources.enqueueAfter(ObjectKey.of(quota), RECOUNT_DELAY));
       if (type.toString().equals(ResourceClaim.TYPE.toString())) {
         sources.on(DeviceClass.TYPE, (_, _) -> recount.run());
       }
       // There are no events for objects that were deleted before their kind was watched.
       var _ = informers.synced().thenRun(recount);
     });
-    sources.every(RECOUNT, () -> quotas.all().stream().map(ObjectKey::of));
+    sources.every(RECOUNT_PERIOD, () -> quotas.all().stream().map(ObjectKey::of));
   }
 
-  private void follow(Sources sources, ResourceType type) {
+  private void watchType(Sources sources, ResourceType type) {
     sources.on(type, (before, after) -> {
-      var concerned = before.or(() -> after).map(object -> quotas.inNamespace(ApiObject.of(object).namespace()))
+      var affected = before.or(() -> after).map(object -> quotas.inNamespace(ApiObject.of(object).namespace()))
           .orElse(List.of());
-      if (!concerned.isEmpty() && countsOtherwise(before, after)) {
-        concerned.forEach(quota -> sources.wakeAfter(ObjectKey.of(quota), GATHERING));
+      if (!affected.isEmpty() && affectsUsage(before, after)) {
+        affected.forEach(quota -> sources.enqueueAfter(ObjectKey.of(quota), RECOUNT_DELAY));
       }
     });
   }
@@ -107,21 +107,21 @@ public final class QuotaController implements Controller {
    * Whether the change affects the quota: objects that were created or deleted, pods that ended or completed a
    * resize, and everything that may request more.
    */
-  private static boolean countsOtherwise(Optional<ObjectNode> before, Optional<ObjectNode> after) {
+  private static boolean affectsUsage(Optional<ObjectNode> before, Optional<ObjectNode> after) {
     if (before.isEmpty() || after.isEmpty()) {
       return true;
     }
     // Any kind is viewed as a pod here: the whole spec is compared, and claims have allocatedResources too.
-    var was = Pod.of(before.get());
-    var is = Pod.of(after.get());
-    return PodPhases.isEnded(was) != PodPhases.isEnded(is)
-        || was.isDeleting() != is.isDeleting()
-        || !was.spec().equals(is.spec())
-        || !was.status().allocatedResources().json().equals(is.status().allocatedResources().json())
+    var oldPod = Pod.of(before.get());
+    var newPod = Pod.of(after.get());
+    return PodPhases.isTerminal(oldPod) != PodPhases.isTerminal(newPod)
+        || oldPod.isDeleting() != newPod.isDeleting()
+        || !oldPod.spec().equals(newPod.spec())
+        || !oldPod.status().allocatedResources().json().equals(newPod.status().allocatedResources().json())
         || !AttributesClasses.referenced(PersistentVolumeClaim.of(before.get()))
             .equals(AttributesClasses.referenced(PersistentVolumeClaim.of(after.get())))
-        || !extendedClaim(was).equals(extendedClaim(is))
-        || !Resizing.effectiveSpec(was).equals(Resizing.effectiveSpec(is));
+        || !extendedClaim(oldPod).equals(extendedClaim(newPod))
+        || !Resizing.effectiveSpec(oldPod).equals(Resizing.effectiveSpec(newPod));
   }
 
   private static String extendedClaim(Pod pod) {
@@ -132,7 +132,7 @@ public final class QuotaController implements Controller {
   public Outcome reconcile(ObjectKey key) {
     var quota = quotas.get(key).filter(each -> !each.isDeleting());
     if (quota.isEmpty()) {
-      accounts.remove(key);
+      lastCounts.remove(key);
       return Outcome.SETTLED;
     }
     return count(key, quota.get());
@@ -140,22 +140,22 @@ public final class QuotaController implements Controller {
 
   private Outcome count(ObjectKey key, ResourceQuota quota) {
     var now = clock.instant();
-    var earlier = accounts.getOrDefault(key, NEVER);
-    boolean isRecent = now.isBefore(earlier.at().plus(GATHERING));
+    var earlier = lastCounts.getOrDefault(key, NEVER);
+    boolean isRecent = now.isBefore(earlier.at().plus(RECOUNT_DELAY));
     var cachedUse = isRecent ? Amounts.NONE : earlier.used();
-    var counted = QuotaCount.of(quota, qualified -> countables.in(key.namespace(), qualified), devices(), now);
+    var counted = QuotaUsage.of(quota, qualified -> countables.in(key.namespace(), qualified), devices(), now);
     var charged = Amounts.of(quota.status().used()).only(counted.names());
     var missing = charged.excess(cachedUse).min(charged.excess(counted))
         .filter(entry -> entry.getValue().amount().signum() > 0);
     var used = counted.plus(missing);
-    write(quota, used);
+    writeStatus(quota, used);
     if (!isRecent) {
-      accounts.put(key, new Account(used, now));
+      lastCounts.put(key, new LastCount(used, now));
     }
     return missing.isEmpty()
-        ? QuotaCount.nextExpiry(pods.inNamespace(key.namespace()), now)
+        ? QuotaUsage.nextExpiry(pods.inNamespace(key.namespace()), now)
             .map(end -> Outcome.checkAgainAfter(Duration.between(now, end))).orElse(Outcome.SETTLED)
-        : Outcome.checkAgainAfter(GATHERING);
+        : Outcome.checkAgainAfter(RECOUNT_DELAY);
   }
 
   private DeviceClaimLookup devices() {
@@ -179,7 +179,7 @@ public final class QuotaController implements Controller {
     }
   }
 
-  private void write(ResourceQuota quota, Amounts used) {
+  private void writeStatus(ResourceQuota quota, Amounts used) {
     var desired = quota.copy();
     desired.editStatus().setHard(quota.spec().hard()).setUsed(used.byName());
     if (!desired.equals(quota)) {

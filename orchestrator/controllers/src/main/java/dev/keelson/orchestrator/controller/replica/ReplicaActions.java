@@ -25,7 +25,7 @@ final class ReplicaActions {
   }
 
   /** Returns the failure, or empty if everything was done. */
-  Optional<RuntimeException> carryOut(ReplicaPlan.Step step, ReplicaSet owner) {
+  Optional<RuntimeException> execute(ReplicaPlan.Step step, ReplicaSet owner) {
     return switch (step) {
       case ReplicaPlan.Step.Nothing() -> Optional.empty();
       case ReplicaPlan.Step.Create(var count) -> create(owner, count);
@@ -36,18 +36,18 @@ final class ReplicaActions {
   private Optional<RuntimeException> create(ReplicaSet owner, int count) {
     var pod = Templates.pod(owner.spec().template(), owner);
     var key = ObjectKey.of(owner);
-    Runnable creation = () -> expectations.created(key, pods.create(pod.copy(), owner));
+    Runnable creation = () -> expectations.expectCreation(key, pods.create(pod.copy(), owner));
     // A terminating namespace needs no pods, so a rejection there is not a failure.
     return slowStart.run(Collections.nCopies(count, creation)).failure()
-        .filter(failure -> !PodWriter.isNamespaceEnding(failure));
+        .filter(failure -> !PodWriter.isTerminatingNamespace(failure));
   }
 
   private Optional<RuntimeException> delete(ReplicaSet owner, List<Pod> surplus) {
     var key = ObjectKey.of(owner);
     List<Runnable> deletions = surplus.stream().<Runnable>map(pod -> () -> {
       pods.delete(pod, owner);
-      expectations.deleted(key, pod);
+      expectations.expectDeletion(key, pod);
     }).toList();
-    return slowStart.all(deletions).stream().findFirst();
+    return slowStart.runAll(deletions).stream().findFirst();
   }
 }

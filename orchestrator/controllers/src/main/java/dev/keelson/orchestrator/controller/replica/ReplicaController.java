@@ -3,9 +3,9 @@ package dev.keelson.orchestrator.controller.replica;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
-import dev.keelson.orchestrator.controller.Gathering;
 import dev.keelson.orchestrator.controller.Outcome;
 import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.controller.UpdateBatcher;
 import dev.keelson.orchestrator.controller.pods.Adoption;
 import dev.keelson.orchestrator.controller.pods.Expectations;
 import dev.keelson.orchestrator.controller.pods.Orphans;
@@ -41,7 +41,7 @@ public final class ReplicaController implements Controller {
   private final Expectations expectations;
   private final Adoption<Pod> adoption;
   private final ReplicaActions actions;
-  private final Gathering gathering;
+  private final UpdateBatcher batcher;
 
   public ReplicaController(ReplicaKind kind, ControllerContext context) {
     this.kind = kind;
@@ -52,7 +52,7 @@ public final class ReplicaController implements Controller {
     expectations = new Expectations(pods, context.clock());
     adoption = new Adoption<>(context.client(), kind.type(), Pod.TYPE);
     actions = new ReplicaActions(context, expectations);
-    gathering = new Gathering(context.clock());
+    batcher = new UpdateBatcher(context.clock());
   }
 
   @Override
@@ -64,21 +64,21 @@ public final class ReplicaController implements Controller {
   public void watch(Sources sources) {
     sources.on(kind.type(), (before, after) -> after.or(() -> before).map(ObjectKey::of).ifPresent(key -> {
       if (before.isPresent() && after.filter(owner -> isStatusOnly(before.get(), owner)).isPresent()) {
-        sources.wakeAfter(key, gathering.delay(key, delay(key, UPDATE_DELAY_FACTOR)));
+        sources.enqueueAfter(key, batcher.delay(key, delay(key, UPDATE_DELAY_FACTOR)));
       } else {
-        sources.wake(key);
+        sources.enqueue(key);
       }
     }));
     sources.on(Pod.TYPE, (before, after) -> {
       int factor = before.isPresent() && after.filter(Pods::isActive).isPresent() ? UPDATE_DELAY_FACTOR : 1;
       // The new version names the same controller, unless the references have changed.
       before.filter(old -> after.filter(pod -> hasSameController(old, pod)).isEmpty())
-          .ifPresent(old -> ownersOf(old).forEach(key -> sources.wakeAfter(key,
-              Pods.isActive(old) ? delay(key, factor) : gathering.delay(key, delay(key, factor)))));
+          .ifPresent(old -> ownersOf(old).forEach(key -> sources.enqueueAfter(key,
+              Pods.isActive(old) ? delay(key, factor) : batcher.delay(key, delay(key, factor)))));
       // Only the loss of a pod is urgent; other changes mostly concern the status.
       boolean lost = before.filter(Pods::isActive).isPresent() && after.filter(Pods::isActive).isEmpty();
       after.ifPresent(pod -> ownersOf(pod).forEach(key ->
-          sources.wakeAfter(key, lost ? delay(key, factor) : gathering.delay(key, delay(key, factor)))));
+          sources.enqueueAfter(key, lost ? delay(key, factor) : batcher.delay(key, delay(key, factor)))));
     });
   }
 
@@ -94,20 +94,20 @@ public final class ReplicaController implements Controller {
   private static boolean isStatusOnly(ReplicaSet before, ReplicaSet after) {
     return before.metadata().generation() == after.metadata().generation()
         && after.status().observedGeneration() == after.metadata().generation()
-        && after.status().replicas() == ReplicaStatus.wanted(after)
+        && after.status().replicas() == ReplicaStatus.desiredReplicas(after)
         && !before.status().equals(after.status());
   }
 
   /** Returns a delay proportional to the set's size, so that one status update covers several pods. */
   private Duration delay(ObjectKey key, int factor) {
-    int pods = owners.get(key).map(ReplicaStatus::wanted).orElse(0);
+    int pods = owners.get(key).map(ReplicaStatus::desiredReplicas).orElse(0);
     return Duration.ofMillis(DELAY_MILLIS_PER_POD * factor * Math.min(pods, DELAY_PODS_MAX));
   }
 
   /** The pod's controller, or without one the owners that may adopt it. */
   private Stream<ObjectKey> ownersOf(Pod pod) {
-    orphans.noted(pod);
-    OwnerReferences.controllerKey(pod, owners.type()).ifPresent(key -> expectations.seen(key, pod));
+    orphans.observe(pod);
+    OwnerReferences.controllerKey(pod, owners.type()).ifPresent(key -> expectations.observeChild(key, pod));
     return OwnerReferences.controllerOrAdopters(pod, owners, kind::selector);
   }
 
@@ -122,20 +122,21 @@ public final class ReplicaController implements Controller {
   }
 
   private Outcome reconcile(ObjectKey key, ReplicaSet owner) {
-    boolean current = expectations.areMet(key);
+    boolean caughtUp = expectations.areMet(key);
     var controlled = pods.controlledBy(owner.uid());
     var now = context.clock().instant();
-    var claimed = active(owner, controlled);
+    var claimed = claimActive(owner, controlled);
     var active = claimed.stream().filter(pod -> SurgePods.timeLeft(pod, claimed, now).isEmpty()).toList();
-    var failure = current && !owner.isDeleting()
-        ? actions.carryOut(step(owner, active), owner)
+    var failure = caughtUp && !owner.isDeleting()
+        ? actions.execute(step(owner, active), owner)
         : Optional.<RuntimeException>empty();
     var status = new ReplicaStatus(owner, active, now);
-    report(owner, controlled, current ? status.after(failure.map(Throwable::getMessage)) : status.counted());
+    writeStatus(owner, controlled, caughtUp ? status.withFailure(failure.map(Throwable::getMessage))
+        : status.counted());
     if (failure.isPresent()) {
       return new Outcome.RetryWithBackoff(failure.get());
     }
-    var timeLeft = current ? Optional.<Duration>empty() : Optional.of(expectations.timeLeft(key));
+    var timeLeft = caughtUp ? Optional.<Duration>empty() : Optional.of(expectations.timeLeft(key));
     return Stream.concat(Stream.concat(status.nextAvailable().stream(), timeLeft.stream()),
             claimed.stream().flatMap(pod -> SurgePods.timeLeft(pod, claimed, now).stream()))
         .min(Duration::compareTo)
@@ -143,7 +144,7 @@ public final class ReplicaController implements Controller {
         .orElse(Outcome.SETTLED);
   }
 
-  private List<Pod> active(ReplicaSet owner, List<Pod> controlled) {
+  private List<Pod> claimActive(ReplicaSet owner, List<Pod> controlled) {
     var candidates = new ArrayList<>(controlled);
     candidates.addAll(orphans.in(owner.namespace()));
     candidates.removeIf(pod -> !Pods.isActive(pod));
@@ -151,23 +152,23 @@ public final class ReplicaController implements Controller {
   }
 
   private ReplicaPlan.Step step(ReplicaSet owner, List<Pod> active) {
-    int wanted = ReplicaStatus.wanted(owner);
+    int wanted = ReplicaStatus.desiredReplicas(owner);
     var related = active.size() > wanted ? related(owner) : List.<Pod>of();
     return ReplicaPlan.step(new ReplicaPlan.Observed(wanted, active, related, context.clock().instant()));
   }
 
   /** Returns the pods of this set and of its siblings under the same controller. */
   private List<Pod> related(ReplicaSet owner) {
-    var above = OwnerReferences.controllerUid(owner);
-    var siblings = above.isEmpty() ? List.of(owner) : owners.controlledBy(above);
+    var parentUid = OwnerReferences.controllerUid(owner);
+    var siblings = parentUid.isEmpty() ? List.of(owner) : owners.controlledBy(parentUid);
     return siblings.stream().flatMap(sibling -> pods.controlledBy(sibling.uid()).stream()).toList();
   }
 
-  private void report(ReplicaSet owner, List<Pod> controlled, ReplicaSetStatus status) {
+  private void writeStatus(ReplicaSet owner, List<Pod> controlled, ReplicaSetStatus status) {
     boolean changed = !owner.status().sameAs(status);
     if (kind == ReplicaKind.REPLICA_SET) {
       // A missing count equals 0, because servers before 1.35 drop the field and would get the same write each time.
-      long terminating = controlled.stream().filter(pod -> pod.isDeleting() && !PodPhases.isEnded(pod)).count();
+      long terminating = controlled.stream().filter(pod -> pod.isDeleting() && !PodPhases.isTerminal(pod)).count();
       changed |= terminating != owner.status().terminatingReplicas().orElse(0);
       status.setTerminatingReplicas((int) terminating);
     }

@@ -54,12 +54,12 @@ final class ReplicaStatus {
    *
    * @param failure the API server's message
    */
-  ReplicaSetStatus after(Optional<String> failure) {
+  ReplicaSetStatus withFailure(Optional<String> failure) {
     var status = counted();
     if (failure.isEmpty()) {
       Conditions.remove(status, FAILURE);
     } else if (status.condition(FAILURE).isEmpty()) {
-      var reason = active.size() < wanted(owner) ? "FailedCreate" : "FailedDelete";
+      var reason = active.size() < desiredReplicas(owner) ? "FailedCreate" : "FailedDelete";
       Conditions.put(status, new Condition(FAILURE, "True", reason, failure.get()), now);
     }
     return status;
@@ -72,7 +72,7 @@ final class ReplicaStatus {
         .min(Duration::compareTo);
   }
 
-  static int wanted(ReplicaSet owner) {
+  static int desiredReplicas(ReplicaSet owner) {
     return owner.spec().replicas().orElse(1);
   }
 }

@@ -64,16 +64,16 @@ public final class ServiceCidrController implements Controller {
   private Outcome reconcile(ServiceCIDR serviceCidr) {
     boolean isProtected = serviceCidr.metadata().finalizers().contains(FINALIZER);
     if (!serviceCidr.isDeleting()) {
-      report(isProtected ? serviceCidr : protect(serviceCidr, true), READY);
+      writeCondition(isProtected ? serviceCidr : setFinalizer(serviceCidr, true), READY);
     } else if (isNeeded(serviceCidr)) {
-      report(serviceCidr, TERMINATING);
+      writeCondition(serviceCidr, TERMINATING);
     } else if (isProtected) {
       var deleted = serviceCidr.metadata().deletionTimestamp().orElseThrow();
       var left = Duration.between(clock.instant(), deleted.plus(GRACE));
       if (left.isPositive()) {
         return Outcome.checkAgainAfter(left);
       }
-      protect(serviceCidr, false);
+      setFinalizer(serviceCidr, false);
     }
     return Outcome.SETTLED;
   }
@@ -91,7 +91,7 @@ public final class ServiceCidrController implements Controller {
     return networks.stream().anyMatch(network -> network.hasHost(address));
   }
 
-  private ServiceCIDR protect(ServiceCIDR serviceCidr, boolean wanted) {
+  private ServiceCIDR setFinalizer(ServiceCIDR serviceCidr, boolean wanted) {
     var changed = serviceCidr.copy();
     var finalizers = changed.editMetadata().editFinalizers();
     finalizers.remove(FINALIZER);
@@ -102,7 +102,7 @@ public final class ServiceCidrController implements Controller {
     return client.update(ServiceCIDR.TYPE, changed);
   }
 
-  private void report(ServiceCIDR serviceCidr, Condition condition) {
+  private void writeCondition(ServiceCIDR serviceCidr, Condition condition) {
     if (serviceCidr.status().condition(condition.type())
         .filter(known -> known.status().equals(condition.status())).isEmpty()) {
       var changed = serviceCidr.copy();

@@ -24,12 +24,12 @@ final class ClaimKeeper {
   }
 
   private Optional<PersistentVolumeClaim> find(StatefulSet set, PersistentVolumeClaim template, int ordinal) {
-    return claims.get(new ObjectKey(set.namespace(), Identity.claimName(set, template, ordinal)));
+    return claims.get(new ObjectKey(set.namespace(), PodIdentity.claimName(set, template, ordinal)));
   }
 
   /** Returns a claim that is being deleted or belongs to an earlier pod. The new pod must wait until it is gone. */
-  Optional<String> leaving(StatefulSet set, int ordinal) {
-    var pod = Identity.podName(set, ordinal);
+  Optional<String> staleClaim(StatefulSet set, int ordinal) {
+    var pod = PodIdentity.podName(set, ordinal);
     return set.spec().volumeClaimTemplates().stream()
         .flatMap(template -> find(set, template, ordinal).stream())
         .filter(claim -> Retention.isStale(claim, pod))
@@ -37,10 +37,10 @@ final class ClaimKeeper {
         .findFirst();
   }
 
-  void ensure(StatefulSet set, int ordinal) {
+  void createMissing(StatefulSet set, int ordinal) {
     for (var template : set.spec().volumeClaimTemplates()) {
       if (find(set, template, ordinal).isEmpty()) {
-        create(set, Identity.claim(set, template, ordinal), Identity.podName(set, ordinal));
+        create(set, PodIdentity.claim(set, template, ordinal), PodIdentity.podName(set, ordinal));
       }
     }
   }
@@ -59,10 +59,11 @@ final class ClaimKeeper {
   }
 
   /** Updates the owner references of a pod's claims according to the retention policy. */
-  void own(StatefulSet set, SetPod pod, int ordinal) {
+  void syncOwners(StatefulSet set, SetPod pod, int ordinal) {
     for (var template : set.spec().volumeClaimTemplates()) {
       find(set, template, ordinal)
-          .flatMap(claim -> Retention.changed(set, pod.object(), !StatefulSets.hasOrdinal(set, ordinal), claim))
+          .flatMap(claim -> Retention.withUpdatedOwners(set, pod.object(), !StatefulSets.hasOrdinal(set, ordinal),
+              claim))
           .ifPresent(claim -> client.update(PersistentVolumeClaim.TYPE, claim));
     }
   }

@@ -18,7 +18,7 @@ final class Retention {
    *
    * @param condemned whether the pod is being scaled away
    */
-  static Optional<PersistentVolumeClaim> changed(
+  static Optional<PersistentVolumeClaim> withUpdatedOwners(
       StatefulSet set, Pod pod, boolean condemned, PersistentVolumeClaim claim) {
     var owners = new ArrayList<>(claim.metadata().ownerReferences());
     owners.removeIf(reference -> isOurs(reference, set, pod));

@@ -32,7 +32,7 @@ final class SetPlan {
     record EnsureClaims(SetPod pod, int ordinal) implements Action {}
 
     /** Sets the owners of a pod's claims according to the retention policy. */
-    record Own(SetPod pod, int ordinal) implements Action {}
+    record SyncClaimOwners(SetPod pod, int ordinal) implements Action {}
 
     /** Restores the labels with a pod's name and index. */
     record Relabel(SetPod pod) implements Action {}
@@ -88,8 +88,8 @@ final class SetPlan {
       } else {
         keep(pod, ordinal);
       }
-      boolean stands = pod != null && !pod.hasEnded() && !pod.isTerminating() && observed.isAvailable(pod);
-      if ((StatefulSets.isOrdered(set) && !stands) || creations == CREATIONS_MAX) {
+      boolean isUp = pod != null && !pod.hasEnded() && !pod.isTerminating() && observed.isAvailable(pod);
+      if ((StatefulSets.isOrdered(set) && !isUp) || creations == CREATIONS_MAX) {
         return false;
       }
     }
@@ -110,7 +110,7 @@ final class SetPlan {
       actions.add(new Action.Relabel(pod));
     }
     if (!set.spec().volumeClaimTemplates().isEmpty()) {
-      actions.add(new Action.Own(pod, ordinal));
+      actions.add(new Action.SyncClaimOwners(pod, ordinal));
     }
   }
 
@@ -131,7 +131,7 @@ final class SetPlan {
   private boolean scaleDown() {
     var firstUnhealthy = observed.pods().values().stream().filter(pod -> !pod.isHealthy()).findFirst();
     for (var pod : condemned()) {
-      if (!pod.isTerminating() && !mayGo(pod, firstUnhealthy)) {
+      if (!pod.isTerminating() && !mayDelete(pod, firstUnhealthy)) {
         return false;
       }
       if (!pod.isTerminating()) {
@@ -145,7 +145,7 @@ final class SetPlan {
   }
 
   /** When scaling down, an unhealthy pod is only deleted before others if there is no unhealthy one below it. */
-  private boolean mayGo(SetPod pod, Optional<SetPod> firstUnhealthy) {
+  private boolean mayDelete(SetPod pod, Optional<SetPod> firstUnhealthy) {
     return !StatefulSets.isOrdered(set) || observed.isAvailable(pod) || firstUnhealthy.filter(pod::equals).isPresent();
   }
 

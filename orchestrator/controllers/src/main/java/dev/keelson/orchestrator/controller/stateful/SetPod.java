@@ -26,7 +26,7 @@ record SetPod(Pod object) {
       var text = pod.substring(set.length() + 1);
       int ordinal = Integer.parseInt(text);
       return ordinal >= 0 && text.equals(Integer.toString(ordinal)) ? OptionalInt.of(ordinal) : OptionalInt.empty();
-    } catch (NumberFormatException foreign) {
+    } catch (NumberFormatException notANumber) {
       return OptionalInt.empty();
     }
   }
@@ -44,7 +44,7 @@ record SetPod(Pod object) {
   }
 
   boolean hasEnded() {
-    return PodPhases.isEnded(object);
+    return PodPhases.isTerminal(object);
   }
 
   boolean hasFailed() {

@@ -25,25 +25,25 @@ final class StatefulSetActions {
     this.claims = claims;
   }
 
-  void carryOut(StatefulSet set, SetPlan.Action action, Revisions revisions) {
+  void execute(StatefulSet set, SetPlan.Action action, Revisions revisions) {
     switch (action) {
       case SetPlan.Action.Create(var ordinal, var revision) -> create(set, ordinal, revision, revisions);
       case SetPlan.Action.Recreate(var pod) -> {
-        announce(set, pod);
+        recordRecreation(set, pod);
         delete(set, pod);
       }
       case SetPlan.Action.Condemn(var pod) -> {
-        SetPod.ordinal(set.name(), pod.name()).ifPresent(ordinal -> claims.own(set, pod, ordinal));
+        SetPod.ordinal(set.name(), pod.name()).ifPresent(ordinal -> claims.syncOwners(set, pod, ordinal));
         delete(set, pod);
       }
       case SetPlan.Action.Replace(var pod) -> delete(set, pod);
-      case SetPlan.Action.EnsureClaims(var _, var ordinal) -> claims.ensure(set, ordinal);
-      case SetPlan.Action.Own(var pod, var ordinal) -> claims.own(set, pod, ordinal);
+      case SetPlan.Action.EnsureClaims(var _, var ordinal) -> claims.createMissing(set, ordinal);
+      case SetPlan.Action.SyncClaimOwners(var pod, var ordinal) -> claims.syncOwners(set, pod, ordinal);
       case SetPlan.Action.Relabel(var pod) -> relabel(set, pod);
     }
   }
 
-  private void announce(StatefulSet set, SetPod pod) {
+  private void recordRecreation(StatefulSet set, SetPod pod) {
     var path = set.namespace() + "/" + set.name();
     if (pod.hasFailed()) {
       events.record(set, EventType.WARNING, "RecreatingFailedPod",
@@ -56,25 +56,25 @@ final class StatefulSetActions {
 
   /** Creates the claims and then the pod, which could not be scheduled without them. */
   private void create(StatefulSet set, int ordinal, String revision, Revisions revisions) {
-    var leaving = claims.leaving(set, ordinal);
-    if (leaving.isPresent()) {
-      var refusal = new Refusal(Reason.CONFLICT, "pvc " + leaving.get() + " is being deleted");
-      fail(set, "create", Identity.podName(set, ordinal), refusal);
+    var stale = claims.staleClaim(set, ordinal);
+    if (stale.isPresent()) {
+      var refusal = new Refusal(Reason.CONFLICT, "pvc " + stale.get() + " is being deleted");
+      recordFailure(set, "create", PodIdentity.podName(set, ordinal), refusal);
       throw refusal;
     }
-    claims.ensure(set, ordinal);
+    claims.createMissing(set, ordinal);
     var source = revisions.all().stream()
         .filter(known -> known.name().equals(revision))
         .findFirst()
         .orElse(revisions.newest());
-    var pod = Identity.pod(set, ordinal, RevisionData.template(source), source.name());
+    var pod = PodIdentity.pod(set, ordinal, RevisionData.template(source), source.name());
     try {
       client.create(Pod.TYPE, pod.namespace(), pod);
       recordEvent(set, "create", pod.name());
     } catch (Refusal refusal) {
       // The next pass finds out whether the cache was stale or another pod has the name.
       if (refusal.reason() != Reason.ALREADY_EXISTS) {
-        fail(set, "create", pod.name(), refusal);
+        recordFailure(set, "create", pod.name(), refusal);
       }
       throw refusal;
     }
@@ -82,12 +82,12 @@ final class StatefulSetActions {
 
   private void delete(StatefulSet set, SetPod pod) {
     try {
-      if (client.deleteIfThere(Pod.TYPE, ObjectKey.of(pod.object()),
+      if (client.deleteIfExists(Pod.TYPE, ObjectKey.of(pod.object()),
           Deletion.background().ifUid(pod.object().uid()))) {
         recordEvent(set, "delete", pod.name());
       }
     } catch (Refusal refusal) {
-      fail(set, "delete", pod.name(), refusal);
+      recordFailure(set, "delete", pod.name(), refusal);
       throw refusal;
     }
   }
@@ -96,7 +96,7 @@ final class StatefulSetActions {
     var patch = Pod.empty();
     var metadata = patch.editMetadata().setUid(pod.object().uid());
     SetPod.ordinal(set.name(), pod.name())
-        .ifPresent(ordinal -> Identity.label(metadata.editLabels(), pod.name(), ordinal));
+        .ifPresent(ordinal -> PodIdentity.putLabels(metadata.editLabels(), pod.name(), ordinal));
     client.patch(Pod.TYPE, ObjectKey.of(pod.object()), Patch.merge(patch));
   }
 
@@ -105,7 +105,7 @@ final class StatefulSetActions {
         "%s Pod %s in StatefulSet %s successful".formatted(verb, pod, set.name()));
   }
 
-  private void fail(StatefulSet set, String verb, String pod, Refusal refusal) {
+  private void recordFailure(StatefulSet set, String verb, String pod, Refusal refusal) {
     events.record(set, EventType.WARNING, reason("Failed", verb),
         "%s Pod %s in StatefulSet %s failed error: %s".formatted(verb, pod, set.name(), refusal.text()));
   }

@@ -65,22 +65,22 @@ public final class StatefulSetController implements Controller {
   @Override
   public void watch(Sources sources) {
     sources.onEach(StatefulSet.TYPE);
-    sources.on(ControllerRevision.TYPE, (_, after) -> after.ifPresent(revisions::noted));
+    sources.on(ControllerRevision.TYPE, (_, after) -> after.ifPresent(revisions::observe));
     sources.on(Pod.TYPE, (before, after) -> {
-      after.ifPresent(orphans::noted);
-      Stream.of(before, after).flatMap(Optional::stream).flatMap(this::setsOf).distinct().forEach(sources::wake);
+      after.ifPresent(orphans::observe);
+      Stream.of(before, after).flatMap(Optional::stream).flatMap(this::setsOf).distinct().forEach(sources::enqueue);
     });
     // A new pod may be waiting for the deletion of its predecessor's claim.
     sources.on(PersistentVolumeClaim.TYPE, (before, after) -> {
       if (after.isEmpty()) {
-        before.stream().flatMap(this::setsWithClaim).forEach(sources::wake);
+        before.stream().flatMap(this::setsWithClaim).forEach(sources::enqueue);
       }
     });
   }
 
   private Stream<ObjectKey> setsWithClaim(PersistentVolumeClaim claim) {
     return sets.inNamespace(claim.namespace()).stream()
-        .filter(set -> Identity.isClaimOf(set, claim.name()))
+        .filter(set -> PodIdentity.isClaimOf(set, claim.name()))
         .map(ObjectKey::of);
   }
 
@@ -90,18 +90,18 @@ public final class StatefulSetController implements Controller {
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    return sets.get(key).map(this::pass).orElse(Outcome.SETTLED);
+    return sets.get(key).map(this::syncSet).orElse(Outcome.SETTLED);
   }
 
-  private Outcome pass(StatefulSet set) {
-    var history = revisions.of(RevisionOwner.of(set));
+  private Outcome syncSet(StatefulSet set) {
+    var history = revisions.sync(RevisionOwner.of(set));
     var observed = observe(set, history);
     var work = slowStart.run(SetPlan.actions(observed).stream()
-        .<Runnable>map(action -> () -> actions.carryOut(set, action, history))
+        .<Runnable>map(action -> () -> actions.execute(set, action, history))
         .toList());
-    revisions.trim(history, live(observed), set.spec().revisionHistoryLimit().orElse(10));
-    write(set, SetStatus.of(observed, history.collisions()));
-    var failure = work.failure().filter(refusal -> !PodWriter.isNamespaceEnding(refusal));
+    revisions.trim(history, liveRevisions(observed), set.spec().revisionHistoryLimit().orElse(10));
+    writeStatus(set, SetStatus.of(observed, history.collisions()));
+    var failure = work.failure().filter(refusal -> !PodWriter.isTerminatingNamespace(refusal));
     return failure.<Outcome>map(Outcome.RetryWithBackoff::new)
         .or(() -> SetStatus.untilAvailable(observed).map(Outcome::checkAgainAfter))
         .orElse(Outcome.SETTLED);
@@ -126,7 +126,7 @@ public final class StatefulSetController implements Controller {
     return byOrdinal;
   }
 
-  private static Set<String> live(SetPlan.Observed observed) {
+  private static Set<String> liveRevisions(SetPlan.Observed observed) {
     var live = new HashSet<String>();
     live.add(observed.current());
     live.add(observed.update());
@@ -134,7 +134,7 @@ public final class StatefulSetController implements Controller {
     return live;
   }
 
-  private void write(StatefulSet set, StatefulSetStatus status) {
+  private void writeStatus(StatefulSet set, StatefulSetStatus status) {
     if (!status.sameAs(set.status())) {
       client.updateStatus(StatefulSet.TYPE, set.copy().setStatus(status));
     }

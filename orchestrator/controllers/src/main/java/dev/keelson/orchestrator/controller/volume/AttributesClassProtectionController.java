@@ -41,7 +41,7 @@ public final class AttributesClassProtectionController implements Controller {
   @Override
   public Outcome reconcile(ObjectKey key) {
     classes.get(key)
-        .flatMap(attributes -> Protection.OF_ATTRIBUTES_CLASSES.change(attributes, () -> isUsed(key)))
+        .flatMap(attributes -> ProtectionFinalizer.ATTRIBUTES_CLASSES.reconcile(attributes, () -> isUsed(key)))
         .ifPresent(changed -> client.update(VolumeAttributesClass.TYPE, changed));
     return Outcome.SETTLED;
   }

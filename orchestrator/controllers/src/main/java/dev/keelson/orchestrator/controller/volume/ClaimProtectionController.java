@@ -40,7 +40,7 @@ public final class ClaimProtectionController implements Controller {
 
   @Override
   public Outcome reconcile(ObjectKey key) {
-    claims.get(key).flatMap(claim -> Protection.OF_CLAIMS.change(claim, () -> isUsed(claim)))
+    claims.get(key).flatMap(claim -> ProtectionFinalizer.CLAIMS.reconcile(claim, () -> isUsed(claim)))
         .ifPresent(changed -> client.update(PersistentVolumeClaim.TYPE, changed));
     return Outcome.SETTLED;
   }
@@ -62,7 +62,7 @@ public final class ClaimProtectionController implements Controller {
    * reports the unmount only for a deleted pod, by setting its grace period to 0.
    */
   private static boolean mayBeMounted(PersistentVolumeClaim claim, Pod pod) {
-    if (!PodPhases.isEnded(pod)) {
+    if (!PodPhases.isTerminal(pod)) {
       return true;
     }
     var provisioner = claim.annotation(VolumeAnnotations.PROVISIONER);

@@ -42,13 +42,13 @@ public final class EphemeralVolumeController implements Controller {
   public void watch(Sources sources) {
     sources.on(Pod.TYPE, (_, after) ->
         after.filter(pod -> pod.spec().volumes().stream().anyMatch(Volume::hasEphemeral))
-            .map(ObjectKey::of).ifPresent(sources::wake));
+            .map(ObjectKey::of).ifPresent(sources::enqueue));
     // A claim that was deleted while its pod exists is created again.
     sources.on(PersistentVolumeClaim.TYPE, (before, after) -> {
       if (after.isEmpty()) {
         before.ifPresent(claim -> claim.controller()
             .filter(owner -> owner.kind().equals("Pod"))
-            .ifPresent(owner -> sources.wake(
+            .ifPresent(owner -> sources.enqueue(
                 new ObjectKey(claim.namespace(), owner.name()))));
       }
     });
@@ -58,11 +58,11 @@ public final class EphemeralVolumeController implements Controller {
   public Outcome reconcile(ObjectKey key) {
     pods.get(key).filter(Pods::isActive).ifPresent(pod ->
         pod.spec().volumes().stream().filter(Volume::hasEphemeral)
-            .forEach(volume -> provide(pod, volume)));
+            .forEach(volume -> ensureClaim(pod, volume)));
     return Outcome.SETTLED;
   }
 
-  private void provide(Pod pod, Volume volume) {
+  private void ensureClaim(Pod pod, Volume volume) {
     var key = new ObjectKey(pod.namespace(), pod.name() + "-" + volume.name());
     var known = claims.get(key);
     try {
@@ -81,8 +81,8 @@ public final class EphemeralVolumeController implements Controller {
     }
   }
 
-  private void recordEvent(Pod pod, Volume volume, String why) {
-    events.record(pod, EventType.WARNING, "FailedBinding", "ephemeral volume " + volume.name() + ": " + why);
+  private void recordEvent(Pod pod, Volume volume, String cause) {
+    events.record(pod, EventType.WARNING, "FailedBinding", "ephemeral volume " + volume.name() + ": " + cause);
   }
 
   private static PersistentVolumeClaim claim(Pod pod, ObjectKey key, Volume volume) {

@@ -46,7 +46,7 @@ public final class ExpandController implements Controller {
     sources.on(PersistentVolumeClaim.TYPE, (before, after) -> {
       var target = after.flatMap(ExpandController::target);
       if (target.isPresent() && !target.equals(before.flatMap(ExpandController::target))) {
-        sources.wake(ObjectKey.of(after.orElseThrow()));
+        sources.enqueue(ObjectKey.of(after.orElseThrow()));
       }
     });
   }
@@ -65,11 +65,11 @@ public final class ExpandController implements Controller {
     claims.get(key).filter(claim -> target(claim).isPresent()).ifPresent(claim ->
         client.find(PersistentVolume.TYPE, ObjectKey.of(claim.spec().volumeName()))
             .filter(volume -> PersistentVolumes.isFor(volume, claim))
-            .ifPresent(volume -> handOver(claim, AzureVolumes.plugin(volume.spec()))));
+            .ifPresent(volume -> delegateToResizer(claim, AzureVolumes.plugin(volume.spec()))));
     return Outcome.SETTLED;
   }
 
-  private void handOver(PersistentVolumeClaim claim, Optional<String> plugin) {
+  private void delegateToResizer(PersistentVolumeClaim claim, Optional<String> plugin) {
     plugin.flatMap(AzureVolumes::driverReplacing).ifPresent(driver -> {
       var patch = PersistentVolumeClaim.empty();
       patch.editMetadata().setUid(claim.uid()).editAnnotations().put(RESIZER, driver);

@@ -33,7 +33,7 @@ public final class VolumeProtectionController implements Controller {
   @Override
   public Outcome reconcile(ObjectKey key) {
     volumes.get(key)
-        .flatMap(volume -> Protection.OF_VOLUMES.change(volume,
+        .flatMap(volume -> ProtectionFinalizer.VOLUMES.reconcile(volume,
             () -> volume.status().phase() == PersistentVolumePhase.BOUND))
         .ifPresent(changed -> client.update(PersistentVolume.TYPE, changed));
     return Outcome.SETTLED;

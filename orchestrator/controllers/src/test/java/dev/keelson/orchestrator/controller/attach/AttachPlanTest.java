@@ -56,7 +56,8 @@ final class AttachPlanTest {
     var node = new NodeVolumes("n", state, state != NodeVolumes.State.DELETED,
         facts.contains("use") ? Set.of(VOLUME.uniqueName()) : Set.of(), Set.of(),
         Set.of(facts.contains("fenced") ? "v" : "other"));
-    var plan = AttachPlan.of(node, facts.contains("pod") ? Map.of(NAME, new Demand(VOLUME, List.of())) : Map.of(),
+    var plan = AttachPlan.of(node, facts.contains("pod") ? Map.of(NAME, new DesiredVolume(VOLUME, List.of()))
+        : Map.of(),
         attachments(attachment), Map.of(NAME, NOW.minusSeconds(unneededSeconds)), NOW, !facts.contains("disabled"));
 
     assertEquals(expected, Stream.of(plan.attach().stream().map(_ -> "attach"),
@@ -75,13 +76,13 @@ final class AttachPlanTest {
 
   @Test
   void a_silent_attacher_is_reported_once_every_two_minutes() {
-    var demand = Optional.of(new Demand(VOLUME, List.of(Pod.of(Yaml.object("{metadata: {uid: p}}")))));
+    var demand = Optional.of(new DesiredVolume(VOLUME, List.of(Pod.of(Yaml.object("{metadata: {uid: p}}")))));
     var attachment =
         new Attachment(VolumeAttachment.of(Yaml.object("{metadata: {creationTimestamp: '%s'}}".formatted(NOW))));
     var events = new ArrayList<String>();
-    var recorded = Set.<Warnings.Warning>of();
+    var recorded = Set.<AttachEvents.Warning>of();
     for (int seconds : List.of(119, 120, 239, 240)) {
-      var warnings = new Warnings((_, _, _, message) -> events.add(seconds + " " + message), recorded);
+      var warnings = new AttachEvents((_, _, _, message) -> events.add(seconds + " " + message), recorded);
       assertEquals(Optional.of(Duration.ofSeconds(120 - seconds % 120)),
           warnings.check(attachment, demand, NOW.plusSeconds(seconds)));
       recorded = warnings.recorded();

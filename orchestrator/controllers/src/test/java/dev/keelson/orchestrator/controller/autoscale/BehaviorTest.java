@@ -36,32 +36,32 @@ final class BehaviorTest {
   void policies_say_how_many_there_may_be_at_once(String select, String policies, int current, int most, int least) {
     var rules = "selectPolicy: %s, policies: [%s]".formatted(select, policies);
     var behavior = behavior(rules, rules);
-    assertEquals(most, behavior.most(current, lately.recentChanges(KEY, NOW)));
-    assertEquals(least, behavior.least(current, lately.recentChanges(KEY, NOW)));
+    assertEquals(most, behavior.scaleUpLimit(current, lately.recentChanges(KEY, NOW)));
+    assertEquals(least, behavior.scaleDownLimit(current, lately.recentChanges(KEY, NOW)));
   }
 
   @Test
   void what_was_done_in_the_period_counts() {
     var rules = "selectPolicy: Max, policies: [{type: Pods, value: 4, periodSeconds: 60}]";
     var behavior = behavior(rules, rules);
-    lately.change(KEY, 3, NOW);
-    assertEquals(11, behavior.most(10, lately.recentChanges(KEY, NOW.plusSeconds(30))));
-    assertEquals(14, behavior.most(10, lately.recentChanges(KEY, NOW.plusSeconds(61))));
-    lately.change(KEY, -4, NOW.plusSeconds(100));
-    assertEquals(10, behavior.least(10, lately.recentChanges(KEY, NOW.plusSeconds(101))));
+    lately.recordScaling(KEY, 3, NOW);
+    assertEquals(11, behavior.scaleUpLimit(10, lately.recentChanges(KEY, NOW.plusSeconds(30))));
+    assertEquals(14, behavior.scaleUpLimit(10, lately.recentChanges(KEY, NOW.plusSeconds(61))));
+    lately.recordScaling(KEY, -4, NOW.plusSeconds(100));
+    assertEquals(10, behavior.scaleDownLimit(10, lately.recentChanges(KEY, NOW.plusSeconds(101))));
   }
 
   @Test
   void more_was_done_than_is_allowed_now_and_nothing_is_taken_back() {
     var rules = "selectPolicy: Max, policies: [{type: Pods, value: 1, periodSeconds: 60}]";
-    lately.change(KEY, 5, NOW);
-    assertEquals(10, behavior(rules, rules).most(10, lately.recentChanges(KEY, NOW)));
+    lately.recordScaling(KEY, 5, NOW);
+    assertEquals(10, behavior(rules, rules).scaleUpLimit(10, lately.recentChanges(KEY, NOW)));
   }
 
   @Test
   void recommendations_are_remembered_for_their_window() {
-    lately.desired(KEY, 7, 5, NOW);
-    lately.desired(KEY, 3, 5, NOW.plusSeconds(60));
+    lately.recordRecommendation(KEY, 7, 5, NOW);
+    lately.recordRecommendation(KEY, 3, 5, NOW.plusSeconds(60));
     assertEquals(7, lately.highest(KEY, Duration.ofSeconds(90), NOW.plusSeconds(60)));
     assertEquals(3, lately.highest(KEY, Duration.ofSeconds(30), NOW.plusSeconds(60)));
     assertEquals(3, lately.lowest(KEY, Duration.ZERO, NOW.plusSeconds(60)));

@@ -59,8 +59,8 @@ final class UsagePlanTest {
     var pod = pod("p0", "Running");
     pod.tree().withObjectProperty("spec").set("initContainers", Yaml.node("[{name: s, restartPolicy: Always, resources:"
         + " {requests: {cpu: '1'}}}, {name: i}]"));
-    var measured = Map.of("p0", new Measured(1_000, NOW, Duration.ofMinutes(1)));
-    var proposal = new UsagePlan("cpu", "", new Target.Utilization(50), Tolerance.USUAL)
+    var measured = Map.of("p0", new UsageSample(1_000, NOW, Duration.ofMinutes(1)));
+    var proposal = new UsagePlan("cpu", "", new Target.Utilization(50), Tolerance.DEFAULT)
         .propose(1, List.of(pod), measured, NOW);
     assertEquals(new UsagePlan.Proposal(1, 50, 1_000), proposal);
   }
@@ -70,8 +70,8 @@ final class UsagePlanTest {
       "'{}', 400, 80", "'{scaleDown: {tolerance: 300m}}', 400, 100", "'{scaleDown: {tolerance: 300m}}', 600, 120"})
   void each_direction_has_its_own_tolerance(String behavior, long milli, int replicas) {
     var tolerance = Tolerance.of(HorizontalPodAutoscaler.of(Yaml.object("{spec: {behavior: " + behavior + "}}")));
-    assertEquals(replicas, new ValuePlan(milli * 100, 500, tolerance).replicasForEach(100));
-    var measured = Map.of("p0", new Measured(milli, NOW, Duration.ofMinutes(1)));
+    assertEquals(replicas, new ValuePlan(milli * 100, 500, tolerance).replicasForPerPodTarget(100));
+    var measured = Map.of("p0", new UsageSample(milli, NOW, Duration.ofMinutes(1)));
     assertEquals(replicas == 100, new UsagePlan("cpu", "", new Target.Average(500), tolerance)
         .propose(100, List.of(pod("p0", "Running")), measured, NOW).replicas() == 100);
   }
@@ -80,8 +80,8 @@ final class UsagePlanTest {
   void a_pod_level_request_replaces_those_of_the_containers() {
     var pod = pod("p0", "Running");
     pod.tree().withObjectProperty("spec").set("resources", Yaml.node("{requests: {cpu: '2'}}"));
-    var measured = Map.of("p0", new Measured(1_000, NOW, Duration.ofMinutes(1)));
-    var proposal = new UsagePlan("cpu", "", new Target.Utilization(50), Tolerance.USUAL)
+    var measured = Map.of("p0", new UsageSample(1_000, NOW, Duration.ofMinutes(1)));
+    var proposal = new UsagePlan("cpu", "", new Target.Utilization(50), Tolerance.DEFAULT)
         .propose(1, List.of(pod), measured, NOW);
     assertEquals(new UsagePlan.Proposal(1, 50, 1_000), proposal);
   }
@@ -90,17 +90,17 @@ final class UsagePlanTest {
   void a_pod_without_a_request_leaves_utilization_unknown() {
     var pod = pod("p0", "Running");
     ((ObjectNode) pod.json().at("/spec/containers/0")).remove("resources");
-    var measured = new HashMap<String, Measured>();
-    measured.put("p0", new Measured(100, NOW, Duration.ofMinutes(1)));
-    var plan = new UsagePlan("cpu", "", new Target.Utilization(50), Tolerance.USUAL);
-    assertEquals("missing request for cpu in container c of Pod p0", assertThrows(UsagePlan.Unknown.class,
+    var measured = new HashMap<String, UsageSample>();
+    measured.put("p0", new UsageSample(100, NOW, Duration.ofMinutes(1)));
+    var plan = new UsagePlan("cpu", "", new Target.Utilization(50), Tolerance.DEFAULT);
+    assertEquals("missing request for cpu in container c of Pod p0", assertThrows(UsagePlan.MetricUnavailable.class,
         () -> plan.propose(1, List.of(pod), measured, NOW)).getMessage());
   }
 
   @Test
   void pods_that_only_start_leave_everything_unknown() {
     assertEquals("did not receive metrics for targeted pods (pods might be unready)", assertThrows(
-        UsagePlan.Unknown.class, () -> propose(new Target.Utilization(50), 2, "p p")).getMessage());
+        UsagePlan.MetricUnavailable.class, () -> propose(new Target.Utilization(50), 2, "p p")).getMessage());
   }
 
   @ParameterizedTest
@@ -128,22 +128,22 @@ final class UsagePlanTest {
 
   private int highest(int replicas, Instant now) {
     var key = new ObjectKey("shop", "web");
-    recommendations.desired(key, replicas, 6, now);
+    recommendations.recordRecommendation(key, replicas, 6, now);
     return recommendations.highest(key, Behavior.DOWN_WINDOW, now);
   }
 
   private static UsagePlan.Proposal propose(Target target, int current, String uses) {
     var pods = new ArrayList<Pod>();
-    var measured = new HashMap<String, Measured>();
+    var measured = new HashMap<String, UsageSample>();
     for (var use : uses.split(" ", -1)) {
       var name = "p" + pods.size();
       pods.add(pod(name, use.equals("p") ? "Pending" : "Running"));
       if (use.endsWith("m")) {
         long milli = Long.parseLong(use.substring(0, use.length() - 1));
-        measured.put(name, new Measured(milli, NOW, Duration.ofMinutes(1)));
+        measured.put(name, new UsageSample(milli, NOW, Duration.ofMinutes(1)));
       }
     }
-    return new UsagePlan("cpu", "", target, Tolerance.USUAL).propose(current, pods, measured, NOW);
+    return new UsagePlan("cpu", "", target, Tolerance.DEFAULT).propose(current, pods, measured, NOW);
   }
 
   private static Pod pod(String name, String phase) {

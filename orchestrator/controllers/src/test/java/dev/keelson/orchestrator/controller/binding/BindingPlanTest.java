@@ -92,7 +92,7 @@ final class BindingPlanTest {
       case ClaimStep.Report(var _, var reason, var _) -> "Report " + reason;
       case ClaimStep.Bind(var volume) -> "Bind " + volume.name();
       case ClaimStep.Provision(var provisioner) -> "Provision " + provisioner;
-      case ClaimStep.Lose(var reason, var _) -> "Lose " + reason;
+      case ClaimStep.MarkLost(var reason, var _) -> "Lose " + reason;
     };
   }
 

@@ -17,7 +17,7 @@ class CertificateControllersTest {
   }
 
   private static boolean isOver(String status) {
-    return CleaningPlan.isOver(request("metadata: {creationTimestamp: '2026-01-02T11:30:00Z'}\nstatus: "
+    return CsrExpiry.isExpired(request("metadata: {creationTimestamp: '2026-01-02T11:30:00Z'}\nstatus: "
         + status), NOW);
   }
 
@@ -34,12 +34,12 @@ class CertificateControllersTest {
   @Test
   void what_nobody_answers_goes_after_a_day() {
     assertFalse(isOver("{}"));
-    assertTrue(CleaningPlan.isOver(request("metadata: {creationTimestamp: '2026-01-01T11:30:00Z'}"), NOW));
+    assertTrue(CsrExpiry.isExpired(request("metadata: {creationTimestamp: '2026-01-01T11:30:00Z'}"), NOW));
   }
 
   @Test
   void a_request_says_what_became_of_it() {
-    var request = new Request(request("""
+    var request = new Csr(request("""
         spec: {signerName: kubernetes.io/kubelet-serving, usages: [digital signature, server auth], username: u}
         status: {conditions: [{type: Approved, status: 'True'}]}
         """));

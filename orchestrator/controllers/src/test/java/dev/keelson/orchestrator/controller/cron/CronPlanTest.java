@@ -149,8 +149,8 @@ class CronPlanTest {
     var cronJob = cronJob("successfulJobsHistoryLimit: 1, failedJobsHistoryLimit: 0", "");
     var jobs = List.of(job("a", ended("Complete", "30")), job("b", ended("Complete", "10")),
         job("c", ended("Failed", "50")), job("d", ""));
-    assertEquals(List.of("b", "c"), History.surplus(cronJob, jobs).stream().map(Job::uid).toList());
-    assertTrue(History.surplus(cronJob("suspend: false", ""), jobs).isEmpty());
+    assertEquals(List.of("b", "c"), JobHistory.surplus(cronJob, jobs).stream().map(Job::uid).toList());
+    assertTrue(JobHistory.surplus(cronJob("suspend: false", ""), jobs).isEmpty());
   }
 
   @Test

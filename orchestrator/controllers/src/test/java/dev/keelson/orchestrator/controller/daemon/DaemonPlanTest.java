@@ -48,18 +48,18 @@ class DaemonPlanTest {
       pod.withObjectProperty("status").putArray("conditions").addObject().put("type", "Ready").put("status", "True");
     }
     if (parts.contains("meant")) {
-      Pod.of(pod).setSpec(DaemonPodForm.pod(set("minReadySeconds: 0", "nodeName: ''"), parts.get(1), "h2").spec());
+      Pod.of(pod).setSpec(DaemonPodFactory.pod(set("minReadySeconds: 0", "nodeName: ''"), parts.get(1), "h2").spec());
     } else {
       pod.withObjectProperty("spec").put("nodeName", parts.get(1));
     }
     return new DaemonPod(Pod.of(pod));
   }
 
-  private static Fleet fleet(DaemonSet set, List<Node> nodes, String... pods) {
-    return Fleet.of(set, nodes, Stream.of(pods).map(DaemonPlanTest::pod).toList(), "h2", NOW);
+  private static DaemonSnapshot fleet(DaemonSet set, List<Node> nodes, String... pods) {
+    return DaemonSnapshot.of(set, nodes, Stream.of(pods).map(DaemonPlanTest::pod).toList(), "h2", NOW);
   }
 
-  private static Fleet three(String rolling, String... pods) {
+  private static DaemonSnapshot three(String rolling, String... pods) {
     var strategy = "updateStrategy: {type: 'RollingUpdate', rollingUpdate: {%s}}".formatted(rolling);
     return fleet(set(strategy, "nodeName: ''"), List.of(node("a", ""), node("b", ""), node("c", "")), pods);
   }
@@ -71,12 +71,12 @@ class DaemonPlanTest {
     return String.join(" ", words);
   }
 
-  private static String plan(Fleet fleet) {
+  private static String plan(DaemonSnapshot fleet) {
     var plan = DaemonPlan.of(fleet);
     return text(plan.creations(), plan.deletions());
   }
 
-  private static String rollout(Fleet fleet) {
+  private static String rollout(DaemonSnapshot fleet) {
     var plan = RolloutPlan.of(fleet);
     return text(plan.creations(), plan.deletions());
   }
@@ -142,13 +142,13 @@ class DaemonPlanTest {
 
   @Test
   void a_node_that_refuses_pods_is_left_in_peace_for_longer_and_longer() {
-    var memory = new FailureMemory();
+    var memory = new FailedPodBackoff();
     var set = new ObjectKey("default", "log");
-    assertEquals(Duration.ZERO, memory.waiting(set, "a", NOW));
-    assertEquals(Duration.ofSeconds(1), memory.waiting(set, "a", NOW));
-    assertEquals(Duration.ZERO, memory.waiting(set, "a", NOW.plusSeconds(1)));
-    assertEquals(Duration.ofSeconds(2), memory.waiting(set, "a", NOW.plusSeconds(1)));
-    assertEquals(Duration.ZERO, memory.waiting(set, "b", NOW));
+    assertEquals(Duration.ZERO, memory.delayOrRecordFailure(set, "a", NOW));
+    assertEquals(Duration.ofSeconds(1), memory.delayOrRecordFailure(set, "a", NOW));
+    assertEquals(Duration.ZERO, memory.delayOrRecordFailure(set, "a", NOW.plusSeconds(1)));
+    assertEquals(Duration.ofSeconds(2), memory.delayOrRecordFailure(set, "a", NOW.plusSeconds(1)));
+    assertEquals(Duration.ZERO, memory.delayOrRecordFailure(set, "b", NOW));
   }
 
   @Test
@@ -192,9 +192,9 @@ class DaemonPlanTest {
 
   @Test
   void a_pod_is_made_for_its_node() {
-    var pod = new DaemonPod(DaemonPodForm.pod(set("minReadySeconds: 0", "nodeName: ''"), "n1", "h2"));
+    var pod = new DaemonPod(DaemonPodFactory.pod(set("minReadySeconds: 0", "nodeName: ''"), "n1", "h2"));
     assertEquals("n1", pod.node());
-    assertTrue(pod.isOf("h2"));
+    assertTrue(pod.hasRevision("h2"));
     assertEquals(6, pod.object().json().path("spec").path("tolerations").size());
   }
 }

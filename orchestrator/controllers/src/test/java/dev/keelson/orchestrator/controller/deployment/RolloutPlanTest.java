@@ -28,7 +28,7 @@ final class RolloutPlanTest {
   void percentages_of_surge_round_up_and_of_missing_ones_down(
       int replicas, String surge, String unavailable, int most, int least) {
     var bounds = Bounds.of(deployment(replicas, surge, unavailable));
-    assertEquals(most + " " + least, bounds.most() + " " + bounds.leastAvailable());
+    assertEquals(most + " " + least, bounds.maxPods() + " " + bounds.minAvailable());
   }
 
   @ParameterizedTest
@@ -89,7 +89,7 @@ final class RolloutPlanTest {
     assertEquals("web-" + hash, set.name());
     assertEquals(hash, set.tree().at("/spec/selector/matchLabels/pod-template-hash").asText());
     assertEquals(hash, set.tree().at("/spec/template/metadata/labels/pod-template-hash").asText());
-    assertEquals(3, Sets.replicas(set));
+    assertEquals(3, ReplicaSets.replicas(set));
     assertEquals(Yaml.node("""
         note: mine
         deployment.kubernetes.io/revision: "1"
@@ -124,7 +124,7 @@ final class RolloutPlanTest {
     assertEquals("a:3>0", sizes(RolloutPlan.of(Rollout.of(deployment, List.of(set("a", 3, 3, 0))))));
     var gone = Rollout.of(deployment, List.of(set("a", 0, 0, 0)));
     assertEquals(List.of(), RolloutPlan.of(gone.withOldPodsRunning(true)));
-    assertEquals(3, Sets.replicas(created(deployment, gone.old())));
+    assertEquals(3, ReplicaSets.replicas(created(deployment, gone.old())));
   }
 
   @Test
@@ -148,7 +148,7 @@ final class RolloutPlanTest {
     }
     var newest = set("b", 1, 1, 9);
     Annotations.put(newest, Annotations.REVISION, "4");
-    Annotations.scaledFor(newest, Bounds.of(deployment));
+    Annotations.putReplicaCounts(newest, Bounds.of(deployment));
     sets.add(newest);
     assertEquals(List.of("old1", "old2"), RolloutPlan.of(Rollout.of(deployment, sets)).stream()
         .map(step -> ((Step.Delete) step).set().name()).toList());
@@ -163,7 +163,7 @@ final class RolloutPlanTest {
     for (var text : sets.split(" ", -1)) {
       var parts = text.split("[:/]", -1);
       var set = set(parts[0], Integer.parseInt(parts[1]), Integer.parseInt(parts[2]), parsed.size());
-      Annotations.scaledFor(set, new Bounds(scaledFor, Bounds.of(deployment).surge(), 0));
+      Annotations.putReplicaCounts(set, new Bounds(scaledFor, Bounds.of(deployment).surge(), 0));
       Annotations.put(set, Annotations.REVISION, parts[0].equals("b") ? "9" : "1");
       parsed.add(set);
     }
@@ -174,7 +174,7 @@ final class RolloutPlanTest {
     return steps.stream()
         .map(step -> (Step.Write) step)
         .map(step -> "%s:%d>%d".formatted(
-            step.before().name(), Sets.replicas(step.before()), Sets.replicas(step.after())))
+            step.before().name(), ReplicaSets.replicas(step.before()), ReplicaSets.replicas(step.after())))
         .collect(Collectors.joining(" "));
   }
 

@@ -56,7 +56,7 @@ final class BudgetPlanTest {
     var plan = new BudgetPlan(budget, List.of(pod("a", "True"), pod("b", "True")), NOW);
     assertEquals(1, plan.status(0).json().path("currentHealthy").asInt());
     assertTrue(plan.status(0).json().path("disruptedPods").has("a"));
-    assertEquals(Optional.of(Duration.ofSeconds(61)), plan.untilNextEnd());
+    assertEquals(Optional.of(Duration.ofSeconds(61)), plan.untilNextExpiry());
     assertTrue(plan.notDeleted().isEmpty());
   }
 
@@ -68,7 +68,7 @@ final class BudgetPlanTest {
     assertEquals(2, plan.status(0).json().path("currentHealthy").asInt());
     assertFalse(plan.status(0).json().has("disruptedPods"));
     assertEquals(1, plan.notDeleted().size());
-    assertEquals(Optional.empty(), plan.untilNextEnd());
+    assertEquals(Optional.empty(), plan.untilNextExpiry());
   }
 
   @Test

@@ -7,8 +7,8 @@ import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.informer.Indexer;
 import dev.keelson.orchestrator.client.informer.Listener;
 import dev.keelson.orchestrator.client.informer.Lister;
-import dev.keelson.orchestrator.controller.Gathering;
 import dev.keelson.orchestrator.controller.Sources;
+import dev.keelson.orchestrator.controller.UpdateBatcher;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -41,7 +41,7 @@ final class PodListenerTest {
   }
 
   private static List<Long> delaysInBurst(boolean routes, String readyBefore, String readyAfter) {
-    var gathering = new Gathering(() -> Instant.EPOCH);
+    var gathering = new UpdateBatcher(() -> Instant.EPOCH);
     for (int i = 0; i < 100; i++) {
       var _ = gathering.delay(ObjectKey.of("other" + i), Duration.ZERO);
     }
@@ -88,15 +88,15 @@ final class PodListenerTest {
     public void on(ResourceType type, Listener listener) {}
 
     @Override
-    public void off(ResourceType type) {}
+    public void unwatch(ResourceType type) {}
 
     @Override
-    public void wake(ObjectKey key) {
+    public void enqueue(ObjectKey key) {
       millis.add(0L);
     }
 
     @Override
-    public void wakeAfter(ObjectKey key, Duration delay) {
+    public void enqueueAfter(ObjectKey key, Duration delay) {
       millis.add(delay.toMillis());
     }
 

@@ -29,12 +29,12 @@ class SlicePlanTest {
   private static final ObjectNode SERVICE = Yaml.object(
       "{apiVersion: v1, kind: Service, metadata: {name: web, namespace: n, uid: s, labels: {app: web}}}");
 
-  private final SliceForm form = SliceForm.of(Service.of(SERVICE), "me", false);
+  private final SliceTemplate form = SliceTemplate.of(Service.of(SERVICE), "me", false);
   private final Map<String, ObjectNode> stored = new TreeMap<>();
   private int named;
 
-  private static NavigableSet<PortNumber> port(int number) {
-    return new TreeSet<>(List.of(new PortNumber("", number, "TCP", "")));
+  private static NavigableSet<ResolvedPort> port(int number) {
+    return new TreeSet<>(List.of(new ResolvedPort("", number, "TCP", "")));
   }
 
   private static Endpoint endpoint(int number, boolean ready) {
@@ -61,7 +61,7 @@ class SlicePlanTest {
     return stored.values().stream().map(EndpointSlice::of).toList();
   }
 
-  private Writes write(Map<NavigableSet<PortNumber>, List<Endpoint>> desired) {
+  private Writes write(Map<NavigableSet<ResolvedPort>, List<Endpoint>> desired) {
     var writes = SlicePlan.of(form, Family.IPV4, PER_SLICE, desired, existing());
     for (var slice : writes.creates()) {
       var name = "web-" + ++named;
@@ -132,7 +132,7 @@ class SlicePlanTest {
     write(Map.of(port(80), endpoints(0, 2)));
     var service = SERVICE.deepCopy();
     Metadata.of(service).withObjectProperty("labels").put("tier", "front");
-    var writes = SlicePlan.of(SliceForm.of(Service.of(service), "me", true), Family.IPV4, PER_SLICE,
+    var writes = SlicePlan.of(SliceTemplate.of(Service.of(service), "me", true), Family.IPV4, PER_SLICE,
         Map.of(port(80), endpoints(0, 2)), existing());
     assertEquals("{\"endpointslice.kubernetes.io/managed-by\":\"me\",\"kubernetes.io/service-name\":\"web\","
         + "\"app\":\"web\",\"tier\":\"front\",\"service.kubernetes.io/headless\":\"\"}",
@@ -150,8 +150,8 @@ class SlicePlanTest {
     }
   }
 
-  private static Map<NavigableSet<PortNumber>, List<Endpoint>> randomDesired(Random random) {
-    var desired = new HashMap<NavigableSet<PortNumber>, List<Endpoint>>();
+  private static Map<NavigableSet<ResolvedPort>, List<Endpoint>> randomDesired(Random random) {
+    var desired = new HashMap<NavigableSet<ResolvedPort>, List<Endpoint>>();
     for (int number = 0; number < 30; number++) {
       if (random.nextInt(3) > 0) {
         desired.computeIfAbsent(port(80 + number % 2), _ -> new ArrayList<>())
@@ -161,7 +161,7 @@ class SlicePlanTest {
     return random.nextInt(10) == 0 ? Map.of() : desired;
   }
 
-  private void check(Map<NavigableSet<PortNumber>, List<Endpoint>> desired, String where) {
+  private void check(Map<NavigableSet<ResolvedPort>, List<Endpoint>> desired, String where) {
     var wanted = new HashSet<String>();
     desired.forEach((ports, endpoints) -> endpoints.forEach(each -> wanted.add(ports.first().number() + "" + each)));
     var found = new HashSet<String>();

@@ -68,9 +68,9 @@ class GarbagePlanTest {
 
   @Test
   void a_key_of_the_queue_names_any_object() {
-    var item = new Item("deployments.apps", new ObjectKey("n", "web"));
+    var item = new QueueItem("deployments.apps", new ObjectKey("n", "web"));
     assertEquals("n/deployments.apps/web", item.key().toString());
-    assertEquals(item, Item.parse(item.key()));
+    assertEquals(item, QueueItem.parse(item.key()));
   }
 
   private static ApiObject object(String yaml) {

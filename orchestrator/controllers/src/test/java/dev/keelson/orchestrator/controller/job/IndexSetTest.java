@@ -42,7 +42,7 @@ class IndexSetTest {
   @Test
   void billions_of_indexes_take_no_memory() {
     var rules = Stream.generate(() -> IndexSet.parse("1-2147483647", Integer.MAX_VALUE)).limit(20).toList();
-    var all = rules.stream().reduce(IndexSet.NONE, IndexSet::plus);
+    var all = rules.stream().reduce(IndexSet.NONE, IndexSet::union);
     assertEquals("1-2147483646", all.text());
     assertEquals(Integer.MAX_VALUE - 1, all.total());
     assertEquals(List.of(0), all.missing(5, Integer.MAX_VALUE));
@@ -53,8 +53,8 @@ class IndexSetTest {
     var random = new Random(seed);
     var left = random.ints(25, 0, 40).boxed().toList();
     var right = random.ints(25, 0, 40).boxed().toList();
-    var both = IndexSet.of(left).both(IndexSet.of(right));
-    var sum = IndexSet.of(left).plus(IndexSet.of(right));
+    var both = IndexSet.of(left).intersect(IndexSet.of(right));
+    var sum = IndexSet.of(left).union(IndexSet.of(right));
     for (int index = 0; index <= 40; index++) {
       assertEquals(left.contains(index) && right.contains(index), both.has(index));
       assertEquals(!left.contains(index) && !right.contains(index), sum.missing(41, 41).contains(index));

@@ -61,8 +61,8 @@ final class JobFixtures {
     return parts.stream().filter(part -> part.startsWith(key)).map(part -> part.substring(key.length()));
   }
 
-  static Observed observed(Job job, JobPod... pods) {
-    return new Observed(job, List.of(pods), Set.of(), JobBackoff.NONE, true, NOW);
+  static JobSnapshot observed(Job job, JobPod... pods) {
+    return new JobSnapshot(job, List.of(pods), Set.of(), JobBackoff.NONE, true, NOW);
   }
 
   /** What was decided, in a line. */

@@ -15,7 +15,7 @@ class JobMemoryTest {
   @Test
   void aWriteHidesAnOutdatedCacheButNotARestoredJob() {
     var memory = new JobMemory();
-    memory.wrote(job(10));
+    memory.recordWrite(job(10));
     assertEquals(job(10), memory.newest(job(8)));
     assertEquals(job(10), memory.newest(job(9)));
     assertEquals(job(10), memory.newest(job(10)));

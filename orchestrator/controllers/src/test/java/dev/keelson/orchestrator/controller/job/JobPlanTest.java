@@ -139,7 +139,7 @@ class JobPlanTest {
     assertEquals("PodFailurePolicy", plan(job(policy, ""), pod("a", "Failed exit=42")));
     assertEquals("BackoffLimitExceeded", plan(job(policy, ""), pod("a", "Failed exit=2")));
     assertEquals("wait 10", plan(job(policy, ""), pod("a", "Failed exit=3 at=2026-01-01T12:00:00Z")));
-    var message = Ending.of(observed(job(policy, ""), pod("a", "Failed exit=42")),
+    var message = JobResult.of(observed(job(policy, ""), pod("a", "Failed exit=42")),
         Tally.of(observed(job(policy, "")))).orElseThrow().message();
     assertEquals("Container c for pod default/a failed with exit code 42 matching FailJob rule at index 1", message);
   }
@@ -162,7 +162,7 @@ class JobPlanTest {
   @Test
   void nothing_is_created_while_earlier_work_is_not_seen_yet() {
     var job = job("parallelism: 2", "");
-    var observed = new Observed(job, List.of(), Set.of(), JobBackoff.NONE, false, JobFixtures.NOW);
+    var observed = new JobSnapshot(job, List.of(), Set.of(), JobBackoff.NONE, false, JobFixtures.NOW);
     var plan = JobPlan.of(observed, Tally.of(observed));
     assertTrue(plan.creations().isEmpty());
     assertFalse(plan.managed());

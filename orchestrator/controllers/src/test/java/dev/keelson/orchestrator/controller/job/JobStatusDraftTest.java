@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class JobStatusDraftTest {
   private static final Job THREE = job("parallelism: 3, completions: 3", "");
 
-  private static JobStatusDraft open(Job job, Optional<Ending> ending, JobPod... pods) {
+  private static JobStatusDraft open(Job job, Optional<JobResult> ending, JobPod... pods) {
     var observed = JobFixtures.observed(job, pods);
     return new JobStatusDraft(observed, Tally.of(observed), ending, PlanProgress.NONE);
   }
@@ -35,7 +35,7 @@ class JobStatusDraftTest {
     assertEquals(1, draft.status().json().path("ready").asInt());
     assertEquals(Set.of("a", "b"), uids(draft));
 
-    draft.released(Set.of("a", "b"));
+    draft.countAsReleased(Set.of("a", "b"));
     assertTrue(Uncounted.of(draft.status()).isEmpty());
     assertEquals(1, draft.status().json().path("succeeded").asInt());
     assertEquals(1, draft.status().json().path("failed").asInt());
@@ -44,7 +44,7 @@ class JobStatusDraftTest {
   @Test
   void a_pod_that_keeps_its_finalizer_stays_uncounted() {
     var draft = open(THREE, Optional.empty(), pod("a", "Succeeded"), pod("b", "Succeeded"));
-    draft.released(Set.of("b"));
+    draft.countAsReleased(Set.of("b"));
     assertEquals(new Uncounted(List.of("a"), List.of()), Uncounted.of(draft.status()));
     assertEquals(1, draft.status().json().path("succeeded").asInt());
   }
@@ -97,21 +97,21 @@ class JobStatusDraftTest {
 
   @Test
   void pods_that_a_failed_job_stops_are_failed() {
-    var ending = new Ending(true, "DeadlineExceeded", "m");
+    var ending = new JobResult(true, "DeadlineExceeded", "m");
     var draft = open(THREE, Optional.of(ending), pod("a", "Running deleting"), pod("b", "Succeeded"));
     assertEquals(new Uncounted(List.of("b"), List.of("a")), Uncounted.of(draft.status()));
     assertEquals("DeadlineExceeded",
         draft.status().condition("FailureTarget").orElseThrow().json().path("reason").asText());
-    draft.released(Set.of("a", "b"));
-    assertEquals(Optional.empty(), draft.declare(), "one is still going away");
+    draft.countAsReleased(Set.of("a", "b"));
+    assertEquals(Optional.empty(), draft.putFinalCondition(), "one is still going away");
   }
 
   @Test
   void a_job_is_declared_finished_when_nothing_of_it_is_left() {
-    var draft = open(THREE, Optional.of(Ending.completed()), pod("a", "Succeeded"));
-    assertEquals(Optional.empty(), draft.declare(), "a pod is not counted yet");
-    draft.released(Set.of("a"));
-    assertEquals(Optional.of(Ending.completed()), draft.declare());
+    var draft = open(THREE, Optional.of(JobResult.completed()), pod("a", "Succeeded"));
+    assertEquals(Optional.empty(), draft.putFinalCondition(), "a pod is not counted yet");
+    draft.countAsReleased(Set.of("a"));
+    assertEquals(Optional.of(JobResult.completed()), draft.putFinalCondition());
     assertEquals(List.of("SuccessCriteriaMet", "Complete"), types(draft));
     assertEquals("2026-01-01T12:00:00Z", draft.status().json().path("completionTime").asText());
   }
@@ -120,8 +120,8 @@ class JobStatusDraftTest {
   void a_job_does_not_complete_before_its_start() {
     var ahead = THREE.tree().deepCopy();
     ahead.withObjectProperty("status").put("startTime", "2026-01-01T13:00:00Z");
-    var draft = open(Job.of(ahead), Optional.of(Ending.completed()));
-    assertEquals(Optional.of(Ending.completed()), draft.declare());
+    var draft = open(Job.of(ahead), Optional.of(JobResult.completed()));
+    assertEquals(Optional.of(JobResult.completed()), draft.putFinalCondition());
     assertEquals("2026-01-01T13:00:00Z", draft.status().json().path("completionTime").asText());
   }
 

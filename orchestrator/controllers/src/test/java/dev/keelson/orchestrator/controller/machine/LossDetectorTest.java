@@ -45,20 +45,20 @@ class LossDetectorTest {
       if (step.equals("ask")) {
         inquiry = detector.inquiry().orElse(inquiry);
       } else if (step.equals("heartbeat")) {
-        detector.heartbeat();
+        detector.recordHeartbeat();
       } else if (step.equals("leads")) {
-        detector.listening();
+        detector.startListening();
       } else if (step.contains("=")) {
-        detector.answered(inquiry, step.substring(0, 1), Reachability.valueOf(step.substring(2)));
+        detector.recordPeerResult(inquiry, step.substring(0, 1), Reachability.valueOf(step.substring(2)));
       } else if (step.endsWith("s")) {
         for (int left = Integer.parseInt(step.replace("s", "")); left > 0; left--) {
           nanos += Duration.ofSeconds(1).toNanos();
-          detector.probed(Reachability.SILENT);
+          detector.recordProbe(Reachability.SILENT);
         }
       } else if (Character.isDigit(step.charAt(0))) {
         nanos += Duration.ofSeconds(Long.parseLong(step)).toNanos();
       } else {
-        detector.probed(Reachability.valueOf(step));
+        detector.recordProbe(Reachability.valueOf(step));
       }
     }
     assertEquals(dead, detector.loss().isPresent(), name);

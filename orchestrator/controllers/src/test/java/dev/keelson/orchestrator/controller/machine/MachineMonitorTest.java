@@ -68,7 +68,7 @@ class MachineMonitorTest {
     }
 
     @Override
-    public Reachability ask(String peer, String node) {
+    public Reachability requestProbe(String peer, String node) {
       return Reachability.SILENT;
     }
 

@@ -27,7 +27,7 @@ class NamespacePlanTest {
   @Test
   void an_empty_namespace_has_five_good_conditions() {
     var nothing = remains(Map.of(), List.of(), Map.of(), Map.of());
-    assertTrue(nothing.isNothing());
+    assertTrue(nothing.isKnownEmpty());
     assertEquals(List.of(
         new Condition("NamespaceDeletionDiscoveryFailure", "False", "ResourcesDiscovered",
             "All resources successfully discovered"),
@@ -43,7 +43,7 @@ class NamespacePlanTest {
   @Test
   void what_is_left_is_counted_in_the_order_of_names() {
     var remains = remains(Map.of(), List.of(), Map.of("pods.", 2, "deployments.apps", 1), Map.of("a/b", 3));
-    assertFalse(remains.isNothing());
+    assertFalse(remains.isKnownEmpty());
     assertEquals(new Condition("NamespaceContentRemaining", "True", "SomeResourcesRemain",
         "Some resources are remaining: deployments.apps has 1 resource instances, pods. has 2 resource instances"),
         condition(remains, 3));
@@ -54,7 +54,7 @@ class NamespacePlanTest {
   @Test
   void failures_are_told_and_keep_the_namespace() {
     var remains = remains(Map.of("x.io/v1", "no"), List.of("b", "a"), Map.of(), Map.of());
-    assertFalse(remains.isNothing());
+    assertFalse(remains.isKnownEmpty());
     assertEquals("Discovery failed for some groups, 1 failing: unable to retrieve the complete list of server APIs:"
         + " x.io/v1: no", condition(remains, 0).message());
     assertEquals("Failed to delete all resource types, 2 remaining: a, b", condition(remains, 2).message());
@@ -62,6 +62,6 @@ class NamespacePlanTest {
 
   @Test
   void it_looks_again_after_half_of_what_is_expected() {
-    assertEquals(Duration.ofSeconds(16), NamespacePlan.pause(remains(Map.of(), List.of(), Map.of(), Map.of())));
+    assertEquals(Duration.ofSeconds(16), NamespacePlan.retryDelay(remains(Map.of(), List.of(), Map.of(), Map.of())));
   }
 }

@@ -50,7 +50,7 @@ final class FencingPlanTest {
       "Job         | Running   | claimed deleting forced | true",
       "Job         | Failed    | claimed deleting forced | false"})
   void a_pod_is_deleted_if_it_has_stopped_and_can_move(String owner, String phase, String facts, boolean deleted) {
-    assertEquals(deleted, FencingPlan.deletes(pod(owner, phase, facts)));
+    assertEquals(deleted, FencingPlan.shouldDelete(pod(owner, phase, facts)));
   }
 
   @Test
@@ -67,7 +67,7 @@ final class FencingPlanTest {
     var pod = pod("ReplicaSet", "Running", facts);
     var taints = EvictionPlan.taints(Node.of(Yaml.object("spec: {taints: [{key: " + key + ", effect: NoExecute}]}")));
     assertEquals(new EvictionPlan.Stay.Until(Instant.EPOCH.plusSeconds(seconds)),
-        EvictionPlan.stay(pod, taints, Sightings.of(Optional.empty(), pod, taints, Instant.EPOCH)));
+        EvictionPlan.stay(pod, taints, TaintTimes.of(Optional.empty(), pod, taints, Instant.EPOCH)));
   }
 
   @ParameterizedTest

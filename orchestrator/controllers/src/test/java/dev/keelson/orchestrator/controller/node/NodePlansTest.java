@@ -105,7 +105,8 @@ class NodePlansTest {
 
   @Test
   void of_a_silent_node_nothing_is_known_but_what_others_say() {
-    var silent = NodeHealthPlan.silent(node("{type: Ready, status: 'True', reason: KubeletReady, message: m},"
+    var silent =
+        NodeHealthPlan.withUnknownConditions(node("{type: Ready, status: 'True', reason: KubeletReady, message: m},"
         + "{type: NetworkUnavailable, status: 'False'}", ""), NOW);
     assertEquals("[{'type':'Ready','status':'Unknown','reason':'NodeStatusUnknown','message':'Kubelet stopped posting"
         + " node status.','lastTransitionTime':'2026-01-01T12:00:00Z'},"
@@ -115,7 +116,7 @@ class NodePlansTest {
         + "'lastHeartbeatTime':'2026-01-01T11:00:00Z'}",
         silent.json().path("status").path("conditions").toString().replace('"', '\'').split(",\\{'lastTransitionTime':'"
             + "2026-01-01T12:00:00Z','type':'DiskPressure'", -1)[0]);
-    assertEquals(silent, NodeHealthPlan.silent(silent, NOW.plusSeconds(9)), "it is said once");
+    assertEquals(silent, NodeHealthPlan.withUnknownConditions(silent, NOW.plusSeconds(9)), "it is said once");
   }
 
   @ParameterizedTest
@@ -135,19 +136,19 @@ class NodePlansTest {
 
   @Test
   void a_zone_that_is_well_loses_a_node_each_ten_seconds() {
-    var pace = new EvictionPace();
+    var pace = new EvictionRateLimiter();
     var down = ready("Unknown");
-    assertTrue(pace.mayEvict(down, zones(5, 2), NOW));
-    assertFalse(pace.mayEvict(down, zones(5, 2), NOW.plusSeconds(9)));
-    assertTrue(pace.mayEvict(down, zones(5, 2), NOW.plusSeconds(10)));
+    assertTrue(pace.tryAcquire(down, zones(5, 2), NOW));
+    assertFalse(pace.tryAcquire(down, zones(5, 2), NOW.plusSeconds(9)));
+    assertTrue(pace.tryAcquire(down, zones(5, 2), NOW.plusSeconds(10)));
   }
 
   @Test
   void a_small_zone_that_is_unwell_and_a_cluster_that_is_silent_lose_none() {
     var down = ready("Unknown");
-    assertFalse(new EvictionPace().mayEvict(down, zones(2, 3), NOW));
-    assertTrue(new EvictionPace().mayEvict(down, zones(40, 60), NOW), "a large one loses some");
-    assertFalse(new EvictionPace().mayEvict(down, zones(0, 3), NOW));
+    assertFalse(new EvictionRateLimiter().tryAcquire(down, zones(2, 3), NOW));
+    assertTrue(new EvictionRateLimiter().tryAcquire(down, zones(40, 60), NOW), "a large one loses some");
+    assertFalse(new EvictionRateLimiter().tryAcquire(down, zones(0, 3), NOW));
     assertTrue(zones(0, 3).areAllDisrupted());
   }
 
@@ -212,7 +213,7 @@ class NodePlansTest {
   private static Stay stay(String tolerations) {
     var taints = EvictionPlan.taints(node("", TAINTS));
     var pod = pod(tolerations);
-    return EvictionPlan.stay(pod, taints, Sightings.of(Optional.empty(), pod, taints, NOW));
+    return EvictionPlan.stay(pod, taints, TaintTimes.of(Optional.empty(), pod, taints, NOW));
   }
 
   private static Pod pod(String tolerations) {
@@ -224,7 +225,7 @@ class NodePlansTest {
   void a_pod_stays_as_long_as_it_tolerates_all_taints() {
     assertEquals(new Stay.Until(NOW), stay(""));
     assertEquals(new Stay.Until(NOW), stay("{key: a, operator: Exists}"));
-    assertEquals(new Stay.ForEver(), stay("{operator: Exists}"));
+    assertEquals(new Stay.Forever(), stay("{operator: Exists}"));
     assertEquals(new Stay.Until(NOW.plusSeconds(30)),
         stay("{key: a, operator: Exists, tolerationSeconds: 30}, {key: b, value: v, effect: NoExecute}"));
     assertEquals(new Stay.Until(NOW.plusSeconds(10)), stay("{key: a, operator: Exists, tolerationSeconds: 30},"
@@ -235,10 +236,10 @@ class NodePlansTest {
   @Test
   void a_pod_has_its_time_from_when_we_saw_the_taint() {
     var taints = EvictionPlan.taints(node("", TAINTS));
-    var first = Sightings.of(Optional.empty(), pod(""), taints.subList(0, 1), NOW);
-    var second = Sightings.of(Optional.of(first), pod(""), taints, NOW.plusSeconds(60));
-    assertEquals(NOW, second.since(taints.get(0)));
-    assertEquals(NOW.plusSeconds(60), second.since(taints.get(1)));
+    var first = TaintTimes.of(Optional.empty(), pod(""), taints.subList(0, 1), NOW);
+    var second = TaintTimes.of(Optional.of(first), pod(""), taints, NOW.plusSeconds(60));
+    assertEquals(NOW, second.firstSeen(taints.get(0)));
+    assertEquals(NOW.plusSeconds(60), second.firstSeen(taints.get(1)));
   }
 
   @Test
@@ -246,22 +247,22 @@ class NodePlansTest {
     var down = "taints: [{key: node.kubernetes.io/%s, effect: NoExecute}]";
     var notReady = EvictionPlan.taints(node("{type: Ready, status: 'False'}", down.formatted("not-ready")));
     var unreachable = EvictionPlan.taints(node("{type: Ready, status: Unknown}", down.formatted("unreachable")));
-    var before = Sightings.of(Optional.empty(), pod(""), notReady, NOW);
-    var after = Sightings.of(Optional.of(before), pod(""), unreachable, NOW.plusSeconds(60));
-    assertEquals(NOW, after.since(unreachable.getFirst()));
+    var before = TaintTimes.of(Optional.empty(), pod(""), notReady, NOW);
+    var after = TaintTimes.of(Optional.of(before), pod(""), unreachable, NOW.plusSeconds(60));
+    assertEquals(NOW, after.firstSeen(unreachable.getFirst()));
   }
 
   @Test
   void each_node_gets_another_part_of_the_addresses() {
     var set = new CidrSet("10.244.0.0/22", 24);
     set.occupy("10.244.1.0/24");
-    assertEquals("10.244.0.0/24", set.text(set.take().orElseThrow()));
-    assertEquals("10.244.2.0/24", set.text(set.take().orElseThrow()));
-    assertEquals("10.244.3.0/24", set.text(set.take().orElseThrow()));
-    assertTrue(set.take().isEmpty());
+    assertEquals("10.244.0.0/24", set.cidrOf(set.allocateNext().orElseThrow()));
+    assertEquals("10.244.2.0/24", set.cidrOf(set.allocateNext().orElseThrow()));
+    assertEquals("10.244.3.0/24", set.cidrOf(set.allocateNext().orElseThrow()));
+    assertTrue(set.allocateNext().isEmpty());
     set.occupy("192.168.0.0/24");
     set.release("10.244.1.0/24");
-    assertEquals("10.244.1.0/24", set.text(set.take().orElseThrow()));
+    assertEquals("10.244.1.0/24", set.cidrOf(set.allocateNext().orElseThrow()));
   }
 
   @Test
@@ -269,11 +270,11 @@ class NodePlansTest {
     var set = new CidrSet("10.244.0.0/23", 24);
     assertTrue(set.reserve("10.244.0.0/24"));
     set.release("10.244.0.0/24"); // a node had it before it was reserved
-    assertEquals("10.244.1.0/24", set.text(set.take().orElseThrow()));
-    assertTrue(set.take().isEmpty());
+    assertEquals("10.244.1.0/24", set.cidrOf(set.allocateNext().orElseThrow()));
+    assertTrue(set.allocateNext().isEmpty());
     var shared = new CidrSet("10.100.0.0/23", 24);
     assertFalse(shared.reserve("10.96.0.0/12"));
-    assertEquals("10.100.0.0/24", shared.text(shared.take().orElseThrow()));
+    assertEquals("10.100.0.0/24", shared.cidrOf(shared.allocateNext().orElseThrow()));
   }
 
   @Test
@@ -281,17 +282,17 @@ class NodePlansTest {
     var set = new CidrSet("fd00:244::/62", 64);
     set.occupy("fd00:244:0:1::/64");
     set.occupy("10.244.0.0/8");
-    assertEquals("fd00:244::/64", set.text(set.take().orElseThrow()));
-    assertEquals("fd00:244:0:2::/64", set.text(set.take().orElseThrow()));
+    assertEquals("fd00:244::/64", set.cidrOf(set.allocateNext().orElseThrow()));
+    assertEquals("fd00:244:0:2::/64", set.cidrOf(set.allocateNext().orElseThrow()));
     set.occupy("fd00::/16");
-    assertTrue(set.take().isEmpty());
+    assertTrue(set.allocateNext().isEmpty());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {
       "", "10.244.0.0", "10.244.0.0/25", "10.244.0.0/16,fd00:244::/112", "10.244.0.0/16,10.245.0.0/16"})
   void ranges_of_which_nodes_cannot_have_parts_are_refused(String ranges) {
-    assertThrows(IllegalArgumentException.class, () -> NodeAddressesController.check(ranges, ""));
+    assertThrows(IllegalArgumentException.class, () -> NodeIpamController.check(ranges, ""));
   }
 
   /** Nodes keep what they have when the cluster's parts get another size. */
@@ -301,10 +302,10 @@ class NodePlansTest {
     set.occupy("10.244.0.0/23");
     set.occupy("10.244.3.128/25");
     set.occupy("10.243.0.0/16");
-    assertEquals("10.244.2.0/24", set.text(set.take().orElseThrow()));
-    assertEquals("10.244.4.0/24", set.text(set.take().orElseThrow()));
+    assertEquals("10.244.2.0/24", set.cidrOf(set.allocateNext().orElseThrow()));
+    assertEquals("10.244.4.0/24", set.cidrOf(set.allocateNext().orElseThrow()));
     set.occupy("10.0.0.0/8");
-    assertTrue(set.take().isEmpty());
+    assertTrue(set.allocateNext().isEmpty());
   }
 
   @ParameterizedTest

@@ -179,7 +179,7 @@ final class RebalancePlanTest {
   void a_new_pod_that_fails_or_never_gets_ready_ends_the_move(boolean fails) {
     assertEquals("start a1", next());
     surge("c").editStatus().setConditions(List.of()).setPhase(fails ? PodPhase.FAILED : PodPhase.RUNNING);
-    now = fails ? now : now.plus(RebalancePlan.MOVE_MAX);
+    now = fails ? now : now.plus(RebalancePlan.MOVE_TIMEOUT);
     assertEquals(List.of("cancel", "idle"), List.of(next(), next()));
   }
 

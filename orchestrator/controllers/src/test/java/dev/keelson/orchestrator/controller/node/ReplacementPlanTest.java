@@ -54,7 +54,7 @@ class ReplacementPlanTest {
     pod.editSpec().removeTolerations();
     var taints = List.of(Taint.empty().setKey(Taints.UNREACHABLE).setEffect(TaintEffect.NO_EXECUTE));
     assertEquals(new EvictionPlan.Stay.Until(Instant.EPOCH.plusSeconds(60)),
-        EvictionPlan.stay(pod, taints, Sightings.of(Optional.empty(), pod, taints, Instant.EPOCH)));
+        EvictionPlan.stay(pod, taints, TaintTimes.of(Optional.empty(), pod, taints, Instant.EPOCH)));
   }
 
   private static Pod pod(String template, int seconds) {

@@ -101,7 +101,7 @@ final class SimulatedAgent {
 
   private void sync(Pod pod) {
     if (pod.isDeleting() && (!machine.fenced.runs(pod) || world.has(PlantedBug.AGENT_REMOVES_RUNNING_POD))) {
-      delete(pod, Deletion.usual().graceSeconds(0));
+      delete(pod, Deletion.defaults().graceSeconds(0));
     } else if (isWanted(pod) && !Fencing.isRequested(pod)) {
       var container =
           containers.computeIfAbsent(pod.uid(), _ -> new Container(pod.label("app"), world.now() + START_MILLIS));
@@ -121,9 +121,9 @@ final class SimulatedAgent {
         .toList();
     for (var pod : Machines.isTaintedNotReady(own) ? movable : List.<Pod>of()) {
       if (world.has(PlantedBug.HANDOVER_DOES_NOT_WAIT)) {
-        delete(pod, Deletion.usual().graceSeconds(0));
+        delete(pod, Deletion.defaults().graceSeconds(0));
       } else if (!pod.isDeleting() && !machine.fenced.runs(pod)) {
-        delete(pod, Deletion.usual().ifVersion(pod.metadata().resourceVersion()));
+        delete(pod, Deletion.defaults().ifVersion(pod.metadata().resourceVersion()));
       }
     }
     boolean done = movable.isEmpty() && Machines.isShuttingDown(own)

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ChangeStream;
 import dev.keelson.orchestrator.client.Deletion;
-import dev.keelson.orchestrator.client.ObjectPage;
+import dev.keelson.orchestrator.client.ListResult;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.ResourceTypes;
@@ -92,7 +92,7 @@ final class SimulatedClient implements ApiClient {
   /** Only evictions are posted, and no pod has a disruption budget. */
   @Override
   public ObjectNode post(ResourceType type, ObjectKey key, String subresource, ObjectNode body) {
-    delete(type, key, Deletion.usual().ifUid(Eviction.of(body).deleteOptions().preconditions().uid().orElseThrow()));
+    delete(type, key, Deletion.defaults().ifUid(Eviction.of(body).deleteOptions().preconditions().uid().orElseThrow()));
     return body;
   }
 
@@ -102,7 +102,7 @@ final class SimulatedClient implements ApiClient {
   }
 
   @Override
-  public ObjectPage list(ResourceType type, Selection selection) {
+  public ListResult list(ResourceType type, Selection selection) {
     throw new UnsupportedOperationException();
   }
 

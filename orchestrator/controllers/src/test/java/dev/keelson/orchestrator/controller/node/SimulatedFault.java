@@ -77,7 +77,7 @@ enum SimulatedFault {
       case STALE_AGENT -> machine.agent.holdCache(until);
       case STALE_LEADER -> world.term().holdCache(until);
       case LEASE_DELETED ->
-          world.attempt(() -> world.objects.delete(Lease.TYPE.kind(), machine.name, Deletion.usual()));
+          world.attempt(() -> world.objects.delete(Lease.TYPE.kind(), machine.name, Deletion.defaults()));
     }
   }
 

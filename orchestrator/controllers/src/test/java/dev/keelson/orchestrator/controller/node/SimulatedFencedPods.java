@@ -70,12 +70,12 @@ final class SimulatedFencedPods {
 
   private void renew(Lease lease) {
     long sent = machine.monotonicNanos();
-    lease.editMetadata().setName(machine.name).setNamespace(Heartbeats.LEASES);
+    lease.editMetadata().setName(machine.name).setNamespace(Heartbeats.LEASE_NAMESPACE);
     lease.editSpec().setRenewTime(Instant.EPOCH.plusNanos(sent));
-    FencingLease.promise(lease);
+    FencingLease.markEnforced(lease);
     machine.agent.request(() -> world.renew(lease), stored -> {
       long now = machine.monotonicNanos();
-      holder.renewed(stored, world.has(PlantedBug.LEASE_COUNTS_FROM_RESPONSE) ? now : sent, now);
+      holder.recordRenewal(stored, world.has(PlantedBug.LEASE_COUNTS_FROM_RESPONSE) ? now : sent, now);
       wanted.forEach(this::claim);
     });
   }
@@ -83,7 +83,7 @@ final class SimulatedFencedPods {
   private void claim(Pod pod) {
     holder.claim(pod.uid(), machine.monotonicNanos()).ifPresent(claim -> machine.agent.request(
         () -> world.has(PlantedBug.AGENT_TRUSTS_CACHE) ? pod : world.objects.patchConditions(pod.name(), claim.patch()),
-        stored -> holder.claimed(claim, stored)));
+        stored -> holder.recordClaim(claim, stored)));
   }
 
   private void run(Pod pod) {

@@ -76,7 +76,7 @@ final class SimulatedInformers implements Informers {
   }
 
   @Override
-  public void leave(ResourceType type) {
+  public void release(ResourceType type) {
     listeners.remove(type.kind());
   }
 

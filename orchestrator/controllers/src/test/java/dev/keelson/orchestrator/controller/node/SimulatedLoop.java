@@ -50,14 +50,14 @@ final class SimulatedLoop implements Sources {
     due.remove(key);
     switch (world.attempt(() -> controller.reconcile(key)).orElse(Outcome.checkAgainAfter(RETRY))) {
       case Outcome.Settled _ -> { }
-      case Outcome.CheckAgainAfter(var delay) -> wakeAfter(key, delay);
-      case Outcome.RetryWithBackoff _ -> wakeAfter(key, RETRY);
+      case Outcome.CheckAgainAfter(var delay) -> enqueueAfter(key, delay);
+      case Outcome.RetryWithBackoff _ -> enqueueAfter(key, RETRY);
     }
   }
 
   @Override
   public void on(ResourceType type, Function<ObjectNode, Stream<ObjectKey>> keys) {
-    on(type, (before, after) -> Stream.concat(before.stream(), after.stream()).flatMap(keys).forEach(this::wake));
+    on(type, (before, after) -> Stream.concat(before.stream(), after.stream()).flatMap(keys).forEach(this::enqueue));
   }
 
   @Override
@@ -66,17 +66,17 @@ final class SimulatedLoop implements Sources {
   }
 
   @Override
-  public void off(ResourceType type) {
-    informers.leave(type);
+  public void unwatch(ResourceType type) {
+    informers.release(type);
   }
 
   @Override
-  public void wake(ObjectKey key) {
-    wakeAfter(key, Duration.ZERO);
+  public void enqueue(ObjectKey key) {
+    enqueueAfter(key, Duration.ZERO);
   }
 
   @Override
-  public void wakeAfter(ObjectKey key, Duration delay) {
+  public void enqueueAfter(ObjectKey key, Duration delay) {
     due.merge(key, world.now() + delay.toMillis(), Math::min);
   }
 
@@ -85,7 +85,7 @@ final class SimulatedLoop implements Sources {
     long start = world.now();
     timers.add(() -> {
       if ((world.now() - start) % period.toMillis() == FailoverSimulation.STEP) {
-        keys.get().forEach(this::wake);
+        keys.get().forEach(this::enqueue);
       }
     });
   }

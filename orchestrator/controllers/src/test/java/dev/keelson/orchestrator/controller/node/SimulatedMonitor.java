@@ -42,12 +42,12 @@ final class SimulatedMonitor {
   }
 
   void heartbeat() {
-    detector.heartbeat();
+    detector.recordHeartbeat();
     excused = world.now();
   }
 
   void elected() {
-    detector.listening();
+    detector.startListening();
     excused = world.now();
   }
 
@@ -73,7 +73,7 @@ final class SimulatedMonitor {
         lastAnswer = now;
         peerHasAnswered = false;
       }
-      detector.probed(result);
+      detector.recordProbe(result);
       if (!peerHasAnswered || !world.has(PlantedBug.INQUIRY_ENDS_AT_SIGN_OF_LIFE)) {
         detector.inquiry().ifPresent(inquiry -> peers.forEach(peer -> ask(peer, inquiry, detector)));
       }
@@ -102,7 +102,7 @@ final class SimulatedMonitor {
       if (peer.isActive()) {
         var result = world.has(PlantedBug.PEERS_CONFIRM_WITHOUT_PROBING) ? Reachability.SILENT : probe(peer);
         world.network.send(peer, server, () -> {
-          asking.answered(inquiry, peer.name, result);
+          asking.recordPeerResult(inquiry, peer.name, result);
           if (result == Reachability.ANSWERS) { // it may have been delayed
             peerHasAnswered = true;
             excused = world.now();

@@ -50,7 +50,7 @@ final class SimulatedNodeReport {
 
   private void write(Node node, boolean ready, String unreachable) {
     var annotations = node.editMetadata().editAnnotations();
-    annotations.put(PeerReports.LISTENING, PeerReports.mark(node));
+    annotations.put(PeerReports.LISTENING, PeerReports.bootMarker(node));
     annotations.put(PeerReports.UNREACHABLE, unreachable);
     var condition = ready ? new Condition("Ready", "True", "KubeletReady", "ready")
         : new Condition("Ready", "False", "KubeletNotReady", Machines.SHUTTING_DOWN);

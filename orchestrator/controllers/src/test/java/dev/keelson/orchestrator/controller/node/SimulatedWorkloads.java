@@ -70,7 +70,7 @@ final class SimulatedWorkloads {
   void drain(SimulatedMachine machine, long until) {
     world.objects.change(Node.TYPE, machine.name, node -> node.editSpec().setUnschedulable(true));
     world.objects.podsOn(machine.name)
-        .forEach(pod -> world.objects.delete(Pod.TYPE.kind(), pod.name(), Deletion.usual()));
+        .forEach(pod -> world.objects.delete(Pod.TYPE.kind(), pod.name(), Deletion.defaults()));
     world.at(until, () -> world.objects.change(Node.TYPE, machine.name, node -> node.editSpec().removeUnschedulable()));
   }
 

@@ -30,8 +30,8 @@ class PodGcPlanTest {
 
   @Test
   void of_too_many_that_have_ended_the_oldest_go() {
-    assertEquals(List.of("old", "mid"), names(PodGcPlan.ended(PODS, 1)));
-    assertEquals(List.of(), names(PodGcPlan.ended(PODS, 3)));
+    assertEquals(List.of("old", "mid"), names(PodGcPlan.excessTerminated(PODS, 1)));
+    assertEquals(List.of(), names(PodGcPlan.excessTerminated(PODS, 3)));
   }
 
   @Test

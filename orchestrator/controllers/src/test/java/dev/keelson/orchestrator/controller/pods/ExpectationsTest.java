@@ -34,7 +34,7 @@ final class ExpectationsTest {
 
   @Test
   void what_was_created_is_awaited_in_the_cache() {
-    expectations.created(OWNER, child(7));
+    expectations.expectCreation(OWNER, child(7));
     assertFalse(expectations.areMet(OWNER));
     assertTrue(expectations.areMet(new ObjectKey("shop", "other")));
     show(child(8));
@@ -43,7 +43,7 @@ final class ExpectationsTest {
 
   @Test
   void another_object_of_the_name_is_not_the_awaited_one() {
-    expectations.created(OWNER, child(7));
+    expectations.expectCreation(OWNER, child(7));
     var other = child(8);
     Metadata.of(other.tree()).put("uid", "c2");
     show(other);
@@ -52,30 +52,30 @@ final class ExpectationsTest {
 
   @Test
   void what_was_seen_and_is_gone_again_is_not_awaited() {
-    expectations.created(OWNER, child(7));
-    expectations.seen(OWNER, child(7));
+    expectations.expectCreation(OWNER, child(7));
+    expectations.observeChild(OWNER, child(7));
     assertTrue(expectations.areMet(OWNER));
   }
 
   @Test
   void what_was_seen_before_its_creator_knew_of_it_is_not_awaited() {
     assertTrue(expectations.areMet(OWNER));
-    expectations.seen(OWNER, child(7));
-    expectations.created(OWNER, child(7));
+    expectations.observeChild(OWNER, child(7));
+    expectations.expectCreation(OWNER, child(7));
     assertTrue(expectations.areMet(OWNER));
   }
 
   @Test
   void a_deletion_is_awaited_until_the_cache_shows_it() {
     show(child(7));
-    expectations.deleted(OWNER, child(7));
-    expectations.seen(OWNER, child(7));
+    expectations.expectDeletion(OWNER, child(7));
+    expectations.observeChild(OWNER, child(7));
     assertFalse(expectations.areMet(OWNER));
     var ending = child(8);
     Metadata.of(ending.tree()).put("deletionTimestamp", "2026-11-21T12:00:00Z");
     show(ending);
     assertTrue(expectations.areMet(OWNER));
-    expectations.deleted(OWNER, child(9));
+    expectations.expectDeletion(OWNER, child(9));
     cache.clear();
     assertTrue(expectations.areMet(OWNER));
   }
@@ -83,7 +83,7 @@ final class ExpectationsTest {
   @Test
   void a_change_is_awaited_until_the_cache_has_that_version() {
     show(child(7));
-    expectations.changed(OWNER, child(9));
+    expectations.expectUpdate(OWNER, child(9));
     assertFalse(expectations.areMet(OWNER));
     show(child(10));
     assertTrue(expectations.areMet(OWNER));
@@ -91,7 +91,7 @@ final class ExpectationsTest {
 
   @Test
   void nothing_is_awaited_for_longer_than_five_minutes() {
-    expectations.created(OWNER, child(7));
+    expectations.expectCreation(OWNER, child(7));
     now = now.plusSeconds(299);
     assertFalse(expectations.areMet(OWNER));
     assertEquals(Duration.ofSeconds(1), expectations.timeLeft(OWNER));

@@ -50,7 +50,7 @@ final class ReplicaPlanTest {
         fullyLabeledReplicas: 2
         readyReplicas: 1
         observedGeneration: 4
-        """).toString(), new ReplicaStatus(owner, pods, NOW).after(Optional.empty()).toString());
+        """).toString(), new ReplicaStatus(owner, pods, NOW).withFailure(Optional.empty()).toString());
   }
 
   @Test
@@ -60,20 +60,21 @@ final class ReplicaPlanTest {
         new ReplicaStatus(owner("{}"), pods, NOW).nextAvailable());
     var later = new ReplicaStatus(owner("{}"), pods, NOW.plusSeconds(20));
     assertEquals(Optional.empty(), later.nextAvailable());
-    assertEquals(1, later.after(Optional.empty()).json().path("availableReplicas").asInt());
+    assertEquals(1, later.withFailure(Optional.empty()).json().path("availableReplicas").asInt());
   }
 
   @Test
   void a_failure_is_reported_until_it_is_over() {
-    var failing = new ReplicaStatus(owner("{}"), List.of(), NOW).after(Optional.of("exceeded quota"));
+    var failing = new ReplicaStatus(owner("{}"), List.of(), NOW).withFailure(Optional.of("exceeded quota"));
     assertEquals("[{\"lastTransitionTime\":\"2026-11-21T12:00:00Z\",\"type\":\"ReplicaFailure\",\"status\":\"True\","
         + "\"reason\":\"FailedCreate\",\"message\":\"exceeded quota\"}]", failing.json().path("conditions").toString());
     var owner = owner("{}");
     owner.setStatus(failing);
     assertEquals(failing.json().path("conditions"),
-        new ReplicaStatus(owner, List.of(), NOW.plusSeconds(9)).after(Optional.of("other")).json().path("conditions"));
+        new ReplicaStatus(owner, List.of(), NOW.plusSeconds(9)).withFailure(Optional.of("other")).json()
+        .path("conditions"));
     assertEquals(true,
-        new ReplicaStatus(owner, List.of(), NOW).after(Optional.empty()).json().path("conditions").isEmpty());
+        new ReplicaStatus(owner, List.of(), NOW).withFailure(Optional.empty()).json().path("conditions").isEmpty());
   }
 
   private static Step step(int wanted, List<Pod> active) {

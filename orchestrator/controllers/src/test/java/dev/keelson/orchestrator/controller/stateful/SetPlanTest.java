@@ -65,7 +65,7 @@ class SetPlanTest {
       case Action.Condemn(var pod) -> "-" + pod.name();
       case Action.Replace(var pod) -> "old:" + pod.name();
       case Action.EnsureClaims(var _, var ordinal) -> "claims" + ordinal;
-      case Action.Own(var _, var ordinal) -> "own" + ordinal;
+      case Action.SyncClaimOwners(var _, var ordinal) -> "own" + ordinal;
       case Action.Relabel(var pod) -> "label:" + pod.name();
     };
   }
@@ -187,7 +187,7 @@ class SetPlanTest {
     var set = set("replicas: 1, selector: {matchLabels: {app: 'web'}}, volumeClaimTemplates:"
         + " [{metadata: {name: 'www'}, spec: {}, status: {phase: 'Pending'}}]");
     var template = Yaml.node("{metadata: {labels: {app: 'web'}}, spec: {volumes: [{name: 'www'}, {name: 'tmp'}]}}");
-    var pod = Identity.pod(set, 3, PodTemplateSpec.of(template), "r2").json();
+    var pod = PodIdentity.pod(set, 3, PodTemplateSpec.of(template), "r2").json();
     assertEquals("web-3", pod.path("metadata").path("name").asText());
     assertEquals("{\"app\":\"web\",\"statefulset.kubernetes.io/pod-name\":\"web-3\","
         + "\"apps.kubernetes.io/pod-index\":\"3\",\"controller-revision-hash\":\"r2\"}",
@@ -196,7 +196,7 @@ class SetPlanTest {
     assertEquals("nginx", pod.path("spec").path("subdomain").asText());
     assertEquals("[{\"name\":\"www\",\"persistentVolumeClaim\":{\"claimName\":\"www-web-3\"}},{\"name\":\"tmp\"}]",
         pod.path("spec").path("volumes").toString());
-    var claim = Identity.claim(set, set.spec().volumeClaimTemplates().get(0), 3).json();
+    var claim = PodIdentity.claim(set, set.spec().volumeClaimTemplates().get(0), 3).json();
     assertEquals("www-web-3", claim.path("metadata").path("name").asText());
     assertEquals("{\"app\":\"web\"}", claim.path("metadata").path("labels").toString());
     assertTrue(claim.path("status").isMissingNode());
@@ -207,13 +207,13 @@ class SetPlanTest {
     var claim = PersistentVolumeClaim.of(Yaml.object("{metadata: {name: 'www-web-0'}}"));
     var pod = pod(0, "Running ready").object();
     var scaled = set("replicas: 1, persistentVolumeClaimRetentionPolicy: {whenScaled: 'Delete'}");
-    assertTrue(Retention.changed(scaled, pod, false, claim).isEmpty());
-    var condemned = Retention.changed(scaled, pod, true, claim).orElseThrow();
+    assertTrue(Retention.withUpdatedOwners(scaled, pod, false, claim).isEmpty());
+    var condemned = Retention.withUpdatedOwners(scaled, pod, true, claim).orElseThrow();
     assertEquals("u0", condemned.json().path("metadata").path("ownerReferences").get(0).path("uid").asText());
-    var saved = Retention.changed(scaled, pod, false, condemned).orElseThrow();
+    var saved = Retention.withUpdatedOwners(scaled, pod, false, condemned).orElseThrow();
     assertTrue(saved.json().path("metadata").path("ownerReferences").isMissingNode());
     var whole = set("replicas: 1, persistentVolumeClaimRetentionPolicy: {whenDeleted: 'Delete'}");
-    assertEquals("s", Retention.changed(whole, pod, true, claim).orElseThrow().json()
+    assertEquals("s", Retention.withUpdatedOwners(whole, pod, true, claim).orElseThrow().json()
         .path("metadata").path("ownerReferences").get(0).path("uid").asText());
   }
 }

@@ -72,14 +72,14 @@ record Selection(List<Group> served, List<Group> unserved, Map<String, List<Stri
   }
 
   /** Resolves a name such as {@code v1.Protocol} among the served types, as the model does. */
-  Optional<Declared> find(String name, Group user) {
-    return homes(name, user).flatMap(group -> group.types.stream().map(type -> new Declared(group, type)))
+  Optional<Declared> find(String name, Group referrer) {
+    return candidateGroups(name, referrer).flatMap(group -> group.types.stream().map(type -> new Declared(group, type)))
         .filter(declared -> declared.type.name().equals(GoType.unqualified(name))).findFirst();
   }
 
   /** The text of a string literal, or of a constant that is defined by one. */
-  String evaluate(String expression, Group user, Line line) {
-    var literal = homes(expression, user)
+  String evaluate(String expression, Group referrer, Line line) {
+    var literal = candidateGroups(expression, referrer)
         .flatMap(group -> Stream.ofNullable(group.source.constants().get(GoType.unqualified(expression))))
         .map(GoPackage.Constant::value).findFirst().orElse(expression);
     if (!literal.matches("\"[^\"\\\\,;\t]*\"")) {
@@ -88,9 +88,9 @@ record Selection(List<Group> served, List<Group> unserved, Map<String, List<Stri
     return literal.substring(1, literal.length() - 1);
   }
 
-  private Stream<Group> homes(String name, Group user) {
+  private Stream<Group> candidateGroups(String name, Group referrer) {
     int dot = name.indexOf('.');
-    return dot < 0 ? Stream.of(user) : imports.getOrDefault(name.substring(0, dot), List.of()).stream()
+    return dot < 0 ? Stream.of(referrer) : imports.getOrDefault(name.substring(0, dot), List.of()).stream()
         .flatMap(imported -> served.stream().filter(group -> group.name.equals(imported)));
   }
 }

@@ -15,12 +15,12 @@ final class UnservedTable {
     for (var group : selection.unserved()) {
       for (var type : group.types()) {
         if (!type.isStruct()) {
-          rows.add(String.join("\t", "ALIAS", group.name(), type.name(), viewed(type.definition(), type, group)));
+          rows.add(String.join("\t", "ALIAS", group.name(), type.name(), viewType(type.definition(), type, group)));
         }
         for (var field : type.fields()) {
           if (!overrides.omitsField(group.name(), type.name(), field.json())) {
             rows.add(String.join("\t", group.name(), type.name(), field.json(), "", "", "",
-                viewed(field.type(), type, group), field.omission(), ""));
+                viewType(field.type(), type, group), field.omission(), ""));
           }
         }
       }
@@ -29,7 +29,7 @@ final class UnservedTable {
   }
 
   /** Maps a type to one that views support. They have only signed integers of a fixed size. */
-  private static String viewed(String type, GoType user, Group group) {
+  private static String viewType(String type, GoType user, Group group) {
     var element = GoType.element(type);
     return type.substring(0, type.length() - element.length())
         + (element.matches("int|uint(32|64)?") ? "int64" : group.source().localName(element, user));

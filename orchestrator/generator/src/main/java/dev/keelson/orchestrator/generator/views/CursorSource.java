@@ -8,7 +8,7 @@ import java.util.Set;
 /** Writes the cursor of a struct, with which validation reads it. The model's {@code FieldValue} describes cursors. */
 final class CursorSource {
   /** The methods without parameters that every cursor has. A field with such a name gets the suffix "Field". */
-  private static final Set<String> TAKEN = Set.of("blank", "duplicate", "entries", "errorCount", "fieldName", "flag",
+  private static final Set<String> RESERVED = Set.of("blank", "duplicate", "entries", "errorCount", "fieldName", "flag",
       "items", "keys", "legacyRules", "node", "notFound", "number", "orEmptyMap", "orZero", "path", "present",
       "release", "size", "text", "view", "withLegacyRules");
 
@@ -59,7 +59,7 @@ final class CursorSource {
   private static String method(Field field, String type, String expression) {
     var name = JavaNames.method(field.json());
     return "  public %s %s() { return %s; }\n"
-        .formatted(type, TAKEN.contains(name) ? name + "Field" : name, expression);
+        .formatted(type, RESERVED.contains(name) ? name + "Field" : name, expression);
   }
 
   private static String cursor(Struct struct, TypeName user) {

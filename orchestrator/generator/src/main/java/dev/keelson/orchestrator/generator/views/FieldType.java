@@ -35,8 +35,8 @@ sealed interface FieldType {
   default String boxed(TypeName user) {
     return switch (this) {
       case Scalar scalar -> scalar.javaType;
-      case Struct(var name) -> name.seenFrom(user);
-      case Enumeration(var name) -> name.seenFrom(user);
+      case Struct(var name) -> name.referenceFrom(user);
+      case Enumeration(var name) -> name.referenceFrom(user);
       case ListOf(var items) -> "List<" + items.boxed(user) + ">";
       case MapOf(var values) -> "Map<String, " + values.boxed(user) + ">";
     };

@@ -11,7 +11,7 @@ record TypeName(String groupVersion, String name) {
   }
 
   /** Returns the name to use in the code of another type, qualified if their packages differ. */
-  String seenFrom(TypeName user) {
+  String referenceFrom(TypeName user) {
     return user.groupVersion.equals(groupVersion) ? name : javaPackage() + "." + name;
   }
 }

@@ -13,7 +13,7 @@ final class ViewSource {
 
   static String of(Types types, TypeName struct, boolean isBuiltIn) {
     var fields = types.fields(struct);
-    var condition = conditionType(types, fields).map(type -> type.seenFrom(struct));
+    var condition = conditionType(types, fields).map(type -> type.referenceFrom(struct));
     var parents = (types.isObject(struct) ? "ApiObject" : "View")
         + (types.isCondition(struct) ? " implements AnyCondition" : "")
         + condition.map(type -> " implements HasConditions<" + type + ">").orElse("");
@@ -47,7 +47,7 @@ final class ViewSource {
     condition.ifPresent(type -> code.append("  public %1$s newCondition() { return %1$s.empty(); }\n".formatted(type)));
     for (var embedded : types.embedded(struct)) {
       code.append("  public %1$s as%2$s() { return %1$s.of(json()); }\n"
-          .formatted(embedded.seenFrom(struct), embedded.name()));
+          .formatted(embedded.referenceFrom(struct), embedded.name()));
     }
     fields.forEach(field -> code.append(Accessors.of(types, struct, field)));
     return code.append("}\n").toString();

@@ -134,10 +134,10 @@ class ElectionTest {
     try (var api = LiveApi.start(directory); var _ = standOn(api, a)) {
       assertEquals("a leads", next());
       try (var _ = standOn(api, b)) {
-        b.report("a", Servers.State.DOWN);
+        b.report("a", ServerHealth.State.DOWN);
         assertEquals(Set.of("a rests", "b leads"), Set.copyOf(List.of(next(), next())));
-        b.report("a", Servers.State.NOT_LOST);
-        a.report("b", Servers.State.DOWN);
+        b.report("a", ServerHealth.State.NOT_LOST);
+        a.report("b", ServerHealth.State.DOWN);
         assertEquals(Set.of("b rests", "a leads"), Set.copyOf(List.of(next(), next())));
       }
     }
@@ -158,30 +158,30 @@ class ElectionTest {
     var servers = new FakeServers("b");
     var fenced = Takeover.fenced(servers, new StoreFence(new MemoryStore(true), "work", "b"));
     var agreed = lease("a/first", "first");
-    assertFalse(fenced.isDue(Lease.of(agreed), "first", Instant.EPOCH));
+    assertFalse(fenced.mayTakeEarly(Lease.of(agreed), "first", Instant.EPOCH));
 
-    servers.report("a", Servers.State.HUNG);
-    assertTrue(fenced.isDue(Lease.of(agreed), "first", Instant.EPOCH));
-    assertFalse(Takeover.whenDown(servers).isDue(Lease.of(agreed), "first", Instant.EPOCH));
-    fenced.changedHands(Instant.EPOCH);
-    assertFalse(fenced.isDue(Lease.of(agreed), "first", Instant.EPOCH.plusSeconds(60)));
-    assertTrue(fenced.isDue(Lease.of(agreed), "first", Instant.EPOCH.plusSeconds(3_600)));
+    servers.report("a", ServerHealth.State.HUNG);
+    assertTrue(fenced.mayTakeEarly(Lease.of(agreed), "first", Instant.EPOCH));
+    assertFalse(Takeover.whenDown(servers).mayTakeEarly(Lease.of(agreed), "first", Instant.EPOCH));
+    fenced.recordHandover(Instant.EPOCH);
+    assertFalse(fenced.mayTakeEarly(Lease.of(agreed), "first", Instant.EPOCH.plusSeconds(60)));
+    assertTrue(fenced.mayTakeEarly(Lease.of(agreed), "first", Instant.EPOCH.plusSeconds(3_600)));
 
-    servers.report("a", Servers.State.DOWN);
-    assertTrue(fenced.isDue(Lease.of(agreed), "first", Instant.EPOCH));
-    assertFalse(fenced.isDue(Lease.of(lease("a/first", "client-go")), "client-go", Instant.EPOCH),
+    servers.report("a", ServerHealth.State.DOWN);
+    assertTrue(fenced.mayTakeEarly(Lease.of(agreed), "first", Instant.EPOCH));
+    assertFalse(fenced.mayTakeEarly(Lease.of(lease("a/first", "client-go")), "client-go", Instant.EPOCH),
         "a former holder's");
-    assertFalse(Takeover.onExpiry().isDue(Lease.of(agreed), "first", Instant.EPOCH));
+    assertFalse(Takeover.onExpiry().mayTakeEarly(Lease.of(agreed), "first", Instant.EPOCH));
   }
 
   @Test
   void a_server_renews_less_often_only_while_it_is_alone() {
     var servers = new FakeServers("b");
     var takeover = Takeover.fenced(servers, new StoreFence(new MemoryStore(true), "work", "b"));
-    assertEquals(Duration.ofSeconds(20), takeover.times(ElectionTimes.USUAL).renewal());
-    assertEquals(ElectionTimes.USUAL, Takeover.whenDown(servers).times(ElectionTimes.USUAL));
-    servers.report("a", Servers.State.NOT_LOST);
-    assertEquals(ElectionTimes.USUAL, takeover.times(ElectionTimes.USUAL));
+    assertEquals(Duration.ofSeconds(20), takeover.times(ElectionTimes.DEFAULT).renewal());
+    assertEquals(ElectionTimes.DEFAULT, Takeover.whenDown(servers).times(ElectionTimes.DEFAULT));
+    servers.report("a", ServerHealth.State.NOT_LOST);
+    assertEquals(ElectionTimes.DEFAULT, takeover.times(ElectionTimes.DEFAULT));
   }
 
   @Test
@@ -192,7 +192,7 @@ class ElectionTest {
     assertTrue(takeover.leadsWhileStoreIsFull(held, "first", "first", Instant.EPOCH));
     assertFalse(takeover.leadsWhileStoreIsFull(held, "first", "second", Instant.EPOCH));
     assertFalse(takeover.leadsWhileStoreIsFull(Lease.empty(), "", "second", Instant.EPOCH));
-    servers.report("a", Servers.State.DOWN);
+    servers.report("a", ServerHealth.State.DOWN);
     assertTrue(takeover.leadsWhileStoreIsFull(held, "first", "second", Instant.EPOCH));
     assertTrue(takeover.leadsWhileStoreIsFull(Lease.empty(), "", "second", Instant.EPOCH));
     assertFalse(Takeover.fenced(servers, new StoreFence(new MemoryStore(true), "work", "b"))
@@ -214,7 +214,7 @@ class ElectionTest {
             }
           });
       var servers = new FakeServers("b");
-      servers.report("a", Servers.State.NOT_LOST);
+      servers.report("a", ServerHealth.State.NOT_LOST);
       var candidate = new Candidate(KEY, "b", QUICK, Takeover.whenDown(servers));
       try (var _ = Election.start(full, candidate, () -> Instant.EPOCH, () -> work("b"))) {
         assertEquals("b leads", next());
@@ -232,7 +232,7 @@ class ElectionTest {
         var _ = Election.start(api.admin(), first, () -> Instant.EPOCH, () -> work("a"))) {
       assertEquals("a leads", next());
       try (var _ = Election.start(api.admin(), second, () -> Instant.EPOCH, () -> work("b"))) {
-        servers.report("a", Servers.State.DOWN);
+        servers.report("a", ServerHealth.State.DOWN);
         assertEquals(List.of("a rests", "b leads"), List.of(next(), next()));
       }
     }
@@ -246,12 +246,12 @@ class ElectionTest {
   }
 
   /** The clock stands still, so the lease never expires. */
-  private Election standOn(LiveApi api, Servers servers) {
+  private Election standOn(LiveApi api, ServerHealth servers) {
     return Election.start(api.admin(), new Candidate(KEY, servers.self(), QUICK, Takeover.whenDown(servers)),
         () -> Instant.EPOCH, () -> work(servers.self()));
   }
 
-  private record FakeServers(String self, Map<String, State> states, List<Runnable> listeners) implements Servers {
+  private record FakeServers(String self, Map<String, State> states, List<Runnable> listeners) implements ServerHealth {
     FakeServers(String self) {
       this(self, new ConcurrentHashMap<>(), new CopyOnWriteArrayList<>());
     }

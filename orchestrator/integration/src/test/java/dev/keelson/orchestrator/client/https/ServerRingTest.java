@@ -16,7 +16,7 @@ import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.live.LiveApi;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.object.ObjectKey;
-import dev.keelson.orchestrator.pki.CertificateForm;
+import dev.keelson.orchestrator.pki.CertificateSpec;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.PkiDirectory;
 import java.io.IOException;
@@ -201,7 +201,7 @@ class ServerRingTest {
       awaitReadiness(spare, true);
       awaitReadiness(transport, true);
       var retirement = new FutureTask<>(() -> {
-        api.server().retire(Optional.of(Duration.ofHours(1)));
+        api.server().shutDownGracefully(Optional.of(Duration.ofHours(1)));
         return true;
       });
       Thread.startVirtualThread(retirement);
@@ -211,7 +211,7 @@ class ServerRingTest {
       } finally {
         retirement.cancel(true);
       }
-      api.server().retire(Optional.of(Duration.ZERO));
+      api.server().shutDownGracefully(Optional.of(Duration.ZERO));
       assertTrue(ring.checkCurrent());
       assertEquals(Optional.of(spare.url()), learned.preferred());
     }
@@ -310,7 +310,7 @@ class ServerRingTest {
 
   private Path kubeconfig(LiveApi api, String name, int port) throws IOException {
     var clock = Clock.systemUTC();
-    var admin = CertificateForm.client("kubernetes-admin", List.of("system:masters"), Duration.ofDays(1));
+    var admin = CertificateSpec.client("kubernetes-admin", List.of("system:masters"), Duration.ofDays(1));
     var file = directory.resolve(name);
     new PkiDirectory(TokenKeyFiles.in(directory), new Issuer(clock, new SecureRandom()), clock)
         .ensureKubeconfig(file, "https://127.0.0.1:" + port, api.keys(), admin);

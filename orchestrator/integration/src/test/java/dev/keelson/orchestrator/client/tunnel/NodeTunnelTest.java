@@ -15,7 +15,7 @@ import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.Callers;
 import dev.keelson.orchestrator.live.LiveApi;
-import dev.keelson.orchestrator.pki.CertificateForm;
+import dev.keelson.orchestrator.pki.CertificateSpec;
 import dev.keelson.orchestrator.pki.Identity;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.Kubeconfig;
@@ -230,8 +230,8 @@ final class NodeTunnelTest {
   }
 
   private Path kubeconfig(String name, String user, String group) throws IOException {
-    var identity = ISSUER.identity(
-        api.keys().signer().orElseThrow(), CertificateForm.client(user, List.of(group), PkiLimits.LIFETIME));
+    var identity = ISSUER.issue(
+        api.keys().signer().orElseThrow(), CertificateSpec.client(user, List.of(group), PkiLimits.LIFETIME));
     var file = directory.resolve(name);
     AtomicFile.writeSecret(file, new Kubeconfig(url(api), api.keys().rootAuthorities(), user, identity).yaml());
     return file;
@@ -266,7 +266,7 @@ final class NodeTunnelTest {
   }
 
   private static Identity selfSigned(String node) {
-    return NodeCredentials.serving(
+    return NodeCredentials.selfSigned(
         ISSUER, node, new ServingNames(List.of(node), List.of(LOOPBACK)), PkiLimits.LIFETIME);
   }
 

@@ -39,7 +39,7 @@ class AccountControllersTest {
     try (var api = LiveApi.start(directory)) {
       var client = api.admin();
       api.run("service-account-controller", 1, DefaultAccountController::new);
-      api.run("root-ca-cert-publisher", 1, context -> new RootAuthorityController(context, () -> "PEM"));
+      api.run("root-ca-cert-publisher", 1, context -> new RootCaPublisher(context, () -> "PEM"));
       var eventually = new Eventually(api, ResourceTypes.SERVICE_ACCOUNTS, ResourceTypes.CONFIG_MAPS);
       client.create(ResourceTypes.NAMESPACES, "", Yaml.object("metadata: {name: shop}"));
       eventually.that(() -> "no account", () ->

@@ -108,7 +108,7 @@ final class AttachDetachControllerTest {
     awaitAttachments("data a", "data b", "own a");
 
     status(NODES, ObjectKey.of("a"), "{volumesInUse: ['%s']}".formatted(UNIQUE));
-    client.delete(PODS, new ObjectKey("default", "first"), Deletion.usual().graceSeconds(0));
+    client.delete(PODS, new ObjectKey("default", "first"), Deletion.defaults().graceSeconds(0));
     patch(NODES, ObjectKey.of("a"), "{spec: {taints: [{key: node.kubernetes.io/out-of-service, effect: NoExecute}]}}");
     awaitAttachments("data b", "own a");
     awaitEvent(CsiVolume.attachmentName("example.com", "data", "a") + " ForceDetachVolume Detaching volume " + UNIQUE

@@ -104,20 +104,20 @@ class BalancerControllerTest {
   @Test
   void a_pool_may_have_addresses_of_both_kinds() {
     var pool = AddressPool.parse(List.of("10.0.0.9", "fd00:0:0::ffff/112", "fd00::1:0-fd00::1:1"));
-    assertEquals("fd00::", pool.free(true, Set.of()).orElseThrow());
-    assertEquals("fd00::1", pool.free(true, Set.of("fd00::")).orElseThrow());
+    assertEquals("fd00::", pool.firstFree(true, Set.of()).orElseThrow());
+    assertEquals("fd00::1", pool.firstFree(true, Set.of("fd00::")).orElseThrow());
     assertTrue(pool.contains("FD00:0:0:0::1:1") && !pool.contains("fd00::1:2"));
-    assertEquals(Optional.empty(), pool.free(false, Set.of("10.0.0.9")));
+    assertEquals(Optional.empty(), pool.firstFree(false, Set.of("10.0.0.9")));
   }
 
   @Test
   void a_pool_is_ranges_blocks_and_single_addresses() {
     var pool = AddressPool.parse(List.of("10.0.0.9", "10.0.0.254-10.0.1.1", "10.9.9.9/31"));
-    assertEquals("10.0.0.254", pool.free(false, Set.of("10.0.0.9")).orElseThrow());
+    assertEquals("10.0.0.254", pool.firstFree(false, Set.of("10.0.0.9")).orElseThrow());
     assertEquals("10.9.9.8",
-        pool.free(false, Set.of("10.0.0.9", "10.0.0.254", "10.0.0.255", "10.0.1.0", "10.0.1.1")).orElseThrow());
+        pool.firstFree(false, Set.of("10.0.0.9", "10.0.0.254", "10.0.0.255", "10.0.1.0", "10.0.1.1")).orElseThrow());
     assertTrue(pool.contains("10.9.9.9") && !pool.contains("10.9.9.10") && !pool.contains("fd00::1"));
-    assertEquals(Optional.empty(), pool.free(true, Set.of()));
+    assertEquals(Optional.empty(), pool.firstFree(true, Set.of()));
     for (var wrong : List.of("", "10.0.0.9-10.0.0.8", "10.0.0.0/33", "fd00::2-fd00::1", "10.0.0.1-fd00::1", "web",
         "10.0.0.0/x", "fd00::/129", "fd00::/-1")) {
       assertThrows(IllegalArgumentException.class, () -> AddressPool.parse(List.of(wrong)), wrong);

@@ -55,12 +55,12 @@ final class AttributesClassTest {
 
       Supplier<List<String>> classes = () -> client.list(ResourceTypes.VOLUME_ATTRIBUTES_CLASSES, Selection.ALL)
           .items().stream().map(Metadata::name).toList();
-      client.delete(ResourceTypes.VOLUME_ATTRIBUTES_CLASSES, GOLD, Deletion.usual());
-      client.delete(ResourceTypes.VOLUME_ATTRIBUTES_CLASSES, ObjectKey.of("unused"), Deletion.usual());
+      client.delete(ResourceTypes.VOLUME_ATTRIBUTES_CLASSES, GOLD, Deletion.defaults());
+      client.delete(ResourceTypes.VOLUME_ATTRIBUTES_CLASSES, ObjectKey.of("unused"), Deletion.defaults());
       eventually.that(() -> classes.get().toString(), () -> classes.get().equals(List.of("gold")));
 
-      client.delete(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, CLAIM, Deletion.usual());
-      client.delete(ResourceTypes.PERSISTENT_VOLUMES, ObjectKey.of("quick"), Deletion.usual());
+      client.delete(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, CLAIM, Deletion.defaults());
+      client.delete(ResourceTypes.PERSISTENT_VOLUMES, ObjectKey.of("quick"), Deletion.defaults());
       assertEquals(List.of("gold"), classes.get());
       api.run("pvc-protection-controller", 1, ClaimProtectionController::new);
       api.run("pv-protection-controller", 1, VolumeProtectionController::new);

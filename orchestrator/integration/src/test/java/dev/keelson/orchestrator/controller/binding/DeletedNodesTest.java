@@ -61,7 +61,7 @@ final class DeletedNodesTest {
       var eventually = new Eventually(api, ResourceTypes.PERSISTENT_VOLUMES);
       eventually.that(() -> volumes(client).toString(),
           () -> volumes(client).equals(List.of("foreign Released", "retained Released", "waiting Released")));
-      client.delete(ResourceTypes.NODES, ObjectKey.of("there"), Deletion.usual());
+      client.delete(ResourceTypes.NODES, ObjectKey.of("there"), Deletion.defaults());
       eventually.that(() -> volumes(client).toString(), () -> volumes(client).size() == 2);
       assertEquals(List.of("foreign Released", "retained Released"), volumes(client));
     }
@@ -82,7 +82,7 @@ final class DeletedNodesTest {
       var eventually = new Eventually(api, ResourceTypes.PERSISTENT_VOLUME_CLAIMS);
       eventually.that(() -> "no provisioner is asked", () -> claim(client).toString().contains("storage-provisioner"));
       assertEquals("there", VolumeClaims.selectedNode(PersistentVolumeClaim.of(claim(client))));
-      client.delete(ResourceTypes.NODES, ObjectKey.of("there"), Deletion.usual());
+      client.delete(ResourceTypes.NODES, ObjectKey.of("there"), Deletion.defaults());
       eventually.that(() -> claim(client).toString(),
           () -> VolumeClaims.selectedNode(PersistentVolumeClaim.of(claim(client))).isEmpty());
     }

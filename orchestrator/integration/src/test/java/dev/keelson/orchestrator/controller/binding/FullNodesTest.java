@@ -43,7 +43,7 @@ final class FullNodesTest {
 
   private static void publish(ApiClient client, long room) {
     var node = client.get(Node.TYPE, ObjectKey.of("n1")).copy();
-    VolumeAnnotations.put(node, LocalStorage.ROOM, LocalStorage.roomText(node, room));
+    VolumeAnnotations.put(node, LocalStorage.FREE_SPACE, LocalStorage.freeSpaceText(node, room));
     client.update(Node.TYPE, node);
   }
 

@@ -11,7 +11,7 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.job.Jobs;
-import dev.keelson.orchestrator.controller.ttl.ExpiryController;
+import dev.keelson.orchestrator.controller.ttl.TtlAfterFinishedController;
 import dev.keelson.orchestrator.fixture.Patience;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.live.LiveApi;
@@ -159,7 +159,7 @@ final class CronJobControllerTest {
   void a_finished_job_expires() {
     try (var api = LiveApi.start(directory)) {
       var client = api.admin();
-      api.run("ttl-after-finished-controller", 1, context -> new ExpiryController(turned(context)));
+      api.run("ttl-after-finished-controller", 1, context -> new TtlAfterFinishedController(turned(context)));
       var job = Yaml.object("""
           {metadata: {name: 'pi', namespace: 'default'}, spec: {ttlSecondsAfterFinished: 60, template: {spec:
            {restartPolicy: 'Never', containers: [{name: 'c', image: 'i'}]}}}}""");

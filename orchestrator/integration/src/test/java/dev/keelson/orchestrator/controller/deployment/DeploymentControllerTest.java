@@ -87,7 +87,7 @@ final class DeploymentControllerTest {
     assertEquals("[Available True MinimumReplicasAvailable, Progressing True NewReplicaSetAvailable]",
         conditions(deployment));
     assertEquals("[1 0, 2 6]", sets.inNamespace("default").stream()
-        .map(set -> ApiObject.of(set).annotation(Annotations.REVISION) + " " + Sets.replicas(ReplicaSet.of(set)))
+        .map(set -> ApiObject.of(set).annotation(Annotations.REVISION) + " " + ReplicaSets.replicas(ReplicaSet.of(set)))
         .sorted().toList().toString());
   }
 
@@ -100,7 +100,7 @@ final class DeploymentControllerTest {
     change("spec: {template: {spec: {containers: [{name: c, image: a}]}}}");
     changes.await("rolled out", () -> isRolledOut("a"));
     assertEquals(2, sets.inNamespace("default").size());
-    var newest = sets.inNamespace("default").stream().filter(set -> Sets.replicas(ReplicaSet.of(set)) > 0)
+    var newest = sets.inNamespace("default").stream().filter(set -> ReplicaSets.replicas(ReplicaSet.of(set)) > 0)
         .findFirst().orElseThrow();
     assertEquals("3", ApiObject.of(newest).annotation(Annotations.REVISION));
     assertEquals("1", ApiObject.of(newest).annotation("deployment.kubernetes.io/revision-history"));
@@ -140,7 +140,7 @@ final class DeploymentControllerTest {
     Consumer<String> finalizers = list ->
         client.patch(ResourceTypes.PODS, pod, Patch.merge(Yaml.object("metadata: {finalizers: " + list + "}")));
     finalizers.accept("[example.com/hold]");
-    client.delete(ResourceTypes.PODS, pod, Deletion.usual());
+    client.delete(ResourceTypes.PODS, pod, Deletion.defaults());
     changes.await("counted", () -> deployment().at("/status/terminatingReplicas").asInt(-1) == 1);
     finalizers.accept("[]");
     changes.await("gone", () -> deployment().at("/status/terminatingReplicas").asInt(-1) == 0);
@@ -166,7 +166,7 @@ final class DeploymentControllerTest {
     var random = new SplittableRandom(seed);
     create();
     changes.always(api.informers(), ResourceTypes.REPLICA_SETS, () -> {
-      int size = Sets.replicas(ReplicaSet.TYPE.views(sets.inNamespace("default")));
+      int size = ReplicaSets.replicas(ReplicaSet.TYPE.views(sets.inNamespace("default")));
       return size > REPLICAS + SURGE ? size + " replicas" : "";
     });
     var image = "a";
@@ -192,7 +192,7 @@ final class DeploymentControllerTest {
     var there = client.list(ResourceTypes.PODS, Selection.of("default")).items();
     if (!there.isEmpty()) {
       try {
-        client.delete(ResourceTypes.PODS, ObjectKey.of(there.get(random.nextInt(there.size()))), Deletion.usual());
+        client.delete(ResourceTypes.PODS, ObjectKey.of(there.get(random.nextInt(there.size()))), Deletion.defaults());
       } catch (Refusal gone) {
         assertEquals(404, gone.code());
       }

@@ -172,7 +172,7 @@ class EndpointControllersTest {
       var name = "p" + random.nextInt(25);
       switch (pods.containsKey(name) ? random.nextInt(5) : 9) {
         case 0 -> {
-          client.delete(ResourceTypes.PODS, new ObjectKey("default", name), Deletion.usual().graceSeconds(0));
+          client.delete(ResourceTypes.PODS, new ObjectKey("default", name), Deletion.defaults().graceSeconds(0));
           pods.remove(name);
         }
         case 1 -> client.patch(ResourceTypes.PODS, new ObjectKey("default", name),

@@ -180,18 +180,18 @@ class GarbageControllerTest {
         }
 
         @Override
-        public void off(ResourceType type) {
-          sources.off(type);
+        public void unwatch(ResourceType type) {
+          sources.unwatch(type);
         }
 
         @Override
-        public void wake(ObjectKey key) {
-          sources.wake(key);
+        public void enqueue(ObjectKey key) {
+          sources.enqueue(key);
         }
 
         @Override
-        public void wakeAfter(ObjectKey key, Duration delay) {
-          sources.wakeAfter(key, delay);
+        public void enqueueAfter(ObjectKey key, Duration delay) {
+          sources.enqueueAfter(key, delay);
         }
 
         @Override
@@ -230,14 +230,14 @@ class GarbageControllerTest {
     own(child, true, owner);
     Metadata.of(child).path("ownerReferences").forEach(
         each -> ((ObjectNode) each).put("apiVersion", "example.com/v1beta1"));
-    var graph = new Graph(api.informers());
+    var graph = new OwnerGraph(api.informers());
     Discovery.read(client).where(resource -> resource.type().equals(type)).forEach(graph::add);
     TestKinds.replaceVersion(client, type, "v1");
     assertEquals(Map.of(Metadata.uid(owner), OwnerState.SOLID),
-        new Owners(client, graph).states(ApiObject.of(child)));
-    client.delete(new ResourceType("example.com", "v1", "things", "Thing"), ObjectKey.of(owner), Deletion.usual());
+        new OwnerLookup(client, graph).states(ApiObject.of(child)));
+    client.delete(new ResourceType("example.com", "v1", "things", "Thing"), ObjectKey.of(owner), Deletion.defaults());
     assertEquals(Map.of(Metadata.uid(owner), OwnerState.ABSENT),
-        new Owners(client, graph).states(ApiObject.of(child)));
+        new OwnerLookup(client, graph).states(ApiObject.of(child)));
   }
 
   @Test

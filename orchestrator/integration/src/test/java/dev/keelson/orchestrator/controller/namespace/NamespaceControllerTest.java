@@ -63,8 +63,8 @@ class NamespaceControllerTest {
       client.delete(ResourceTypes.NAMESPACES, KEY, Deletion.background());
       new Eventually(api, ResourceTypes.NAMESPACES).that(
           () -> "never gone: " + client.get(ResourceTypes.NAMESPACES, KEY), () -> isGone(client));
-      var left = Discovery.read(client).where(resource -> resource.namespaced() && resource.takes("list")).stream()
-          .flatMap(resource -> client.list(resource.type(), Selection.of("shop")).items().stream())
+      var left = Discovery.read(client).where(resource -> resource.namespaced() && resource.supportsVerbs("list"))
+          .stream().flatMap(resource -> client.list(resource.type(), Selection.of("shop")).items().stream())
           .map(object -> object.path("kind").asText()).collect(Collectors.toSet());
       assertEquals("[]", left.toString());
     }

@@ -157,15 +157,15 @@ final class FencingControllerTest {
     var lease = client.get(Lease.TYPE, LEASE);
     lease.editSpec().setRenewTime(Instant.parse("2026-06-01T12:00:00.123400789Z").plusNanos(nanos));
     if (enforcing) {
-      FencingLease.promise(lease);
+      FencingLease.markEnforced(lease);
     }
-    holder.renewed(client.update(Lease.TYPE, lease), nanos, nanos);
+    holder.recordRenewal(client.update(Lease.TYPE, lease), nanos, nanos);
   }
 
   private void renewAndClaim() {
     renew(true);
     var claim = holder.claim(client.get(Pod.TYPE, POD).uid(), nanos).orElseThrow();
-    holder.claimed(claim, client.patch(Pod.TYPE, POD, Patch.strategic(claim.patch()).status()));
+    holder.recordClaim(claim, client.patch(Pod.TYPE, POD, Patch.strategic(claim.patch()).status()));
   }
 
   private Outcome reconcileAfter(long seconds) {

@@ -205,7 +205,7 @@ class NodeControllersTest {
       node("n" + i);
     }
     receive(ResourceTypes.NODES);
-    var addresses = new NodeAddressesController(context, "10.244.0.0/16,fd00:244::/48", "", ClusterNetwork.DEFAULT);
+    var addresses = new NodeIpamController(context, "10.244.0.0/16,fd00:244::/48", "", ClusterNetwork.DEFAULT);
     api.informers().of(ResourceTypes.NODES).all().forEach(node -> addresses.reconcile(ObjectKey.of(node)));
     var nodes = client.list(ResourceTypes.NODES, Selection.ALL).items();
     assertEquals(5, nodes.stream().map(node -> node.path("spec").path("podCIDR").asText())
@@ -220,7 +220,7 @@ class NodeControllersTest {
     receive(ResourceTypes.NODES);
     var key = ObjectKey.of("n");
     var first = new ClusterNetwork(ClusterNetwork.Mode.WIREGUARD, true, false, false);
-    new NodeAddressesController(context, "10.244.0.0/16", "", first).reconcile(key);
+    new NodeIpamController(context, "10.244.0.0/16", "", first).reconcile(key);
     assertEquals(first, ClusterNetwork.of(client.get(Node.TYPE, key)));
     receive(ResourceTypes.NODES);
     var second = new ClusterNetwork(ClusterNetwork.Mode.AUTO, false, true, true);
@@ -240,7 +240,7 @@ class NodeControllersTest {
     client.patch(ResourceTypes.NODES, ObjectKey.of("outside"),
         Patch.merge(Yaml.object(spec.formatted("10.9.0.0/24"))));
     receive(ResourceTypes.NODES);
-    var addresses = new NodeAddressesController(context, "10.244.0.0/16", "", ClusterNetwork.DEFAULT);
+    var addresses = new NodeIpamController(context, "10.244.0.0/16", "", ClusterNetwork.DEFAULT);
     api.informers().of(ResourceTypes.NODES).all().forEach(node -> addresses.reconcile(ObjectKey.of(node)));
     assertEquals(List.of("10.244.0.0/16", "10.244.0.0/16", ""), client.list(ResourceTypes.NODES, Selection.ALL).items()
         .stream().map(node -> node.at("/metadata/annotations/keelson.dev~1cluster-cidr").asText("")).toList());

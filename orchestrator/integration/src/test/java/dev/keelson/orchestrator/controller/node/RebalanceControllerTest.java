@@ -135,7 +135,7 @@ final class RebalanceControllerTest {
 
   private void budget(int unavailable) {
     client.list(PodDisruptionBudget.TYPE, Selection.ALL).forEach(
-        old -> client.delete(PodDisruptionBudget.TYPE, WEB, Deletion.usual()));
+        old -> client.delete(PodDisruptionBudget.TYPE, WEB, Deletion.defaults()));
     client.create(PodDisruptionBudget.TYPE, "default", PodDisruptionBudget.of(Yaml.object(
         "{metadata: {name: web}, spec: {maxUnavailable: %d, selector: {matchLabels: {a: b}}}}"
             .formatted(unavailable))));

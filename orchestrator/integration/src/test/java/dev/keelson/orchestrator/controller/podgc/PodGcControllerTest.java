@@ -47,7 +47,7 @@ class PodGcControllerTest {
           metadata: {name: p, finalizers: [batch.kubernetes.io/job-tracking]}
           spec: {containers: [{name: c, image: i}]}
           """)));
-      client.delete(ResourceTypes.PODS, key, Deletion.usual());
+      client.delete(ResourceTypes.PODS, key, Deletion.defaults());
       api.run("pod-garbage-collector", 1, PodGcController::new);
       new Eventually(api, ResourceTypes.PODS).that(() -> "never failed",
           () -> client.get(ResourceTypes.PODS, key).at("/status/phase").asText().equals("Failed"));
@@ -64,7 +64,7 @@ class PodGcControllerTest {
       assertEquals(1, rounds.next().size());
       assertEquals(List.of(), rounds.next());
 
-      api.admin().delete(ResourceTypes.NODES, ObjectKey.of("there"), Deletion.usual());
+      api.admin().delete(ResourceTypes.NODES, ObjectKey.of("there"), Deletion.defaults());
 
       new Eventually(api, ResourceTypes.NODES).that(() -> "not due", () -> !rounds.next().isEmpty());
     }

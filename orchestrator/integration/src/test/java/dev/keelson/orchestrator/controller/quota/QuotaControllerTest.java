@@ -65,7 +65,7 @@ class QuotaControllerTest {
           + "\"services\":\"1\"}");
       pod(client, "second");
       assertEquals(Reason.FORBIDDEN, assertThrows(Refusal.class, () -> pod(client, "third")).reason());
-      client.delete(ResourceTypes.PODS, new ObjectKey("default", "before"), Deletion.usual().graceSeconds(0));
+      client.delete(ResourceTypes.PODS, new ObjectKey("default", "before"), Deletion.defaults().graceSeconds(0));
       awaitUsed(eventually, client, "{\"count/deployments.apps\":\"0\",\"pods\":\"1\",\"requests.cpu\":\"500m\","
           + "\"services\":\"1\"}");
       pod(client, "third");
@@ -84,7 +84,7 @@ class QuotaControllerTest {
       awaitUsed(eventually, client, "{\"count/things.example.com\":\"0\"}");
       client.create(things, "default", Yaml.object("{metadata: {name: one, namespace: default}}"));
       awaitUsed(eventually, client, "{\"count/things.example.com\":\"1\"}");
-      client.delete(things, new ObjectKey("default", "one"), Deletion.usual());
+      client.delete(things, new ObjectKey("default", "one"), Deletion.defaults());
       awaitUsed(eventually, client, "{\"count/things.example.com\":\"0\"}");
     }
   }
@@ -105,7 +105,7 @@ class QuotaControllerTest {
       var eventually = new Eventually(api, ResourceTypes.RESOURCE_QUOTAS);
       awaitUsed(eventually, client, "{\"requests.example.com/gpu\":\"2\"}");
 
-      client.delete(ResourceTypes.DEVICE_CLASSES, ObjectKey.of("gpu"), Deletion.usual());
+      client.delete(ResourceTypes.DEVICE_CLASSES, ObjectKey.of("gpu"), Deletion.defaults());
       awaitUsed(eventually, client, "{\"requests.example.com/gpu\":\"0\"}");
     }
   }
@@ -125,7 +125,7 @@ class QuotaControllerTest {
       controller.reconcile(QUOTA);
       pod(client, "lost");
       new TestKubelet(client).bind(client.get(ResourceTypes.PODS, new ObjectKey("default", "lost")), "lost");
-      client.delete(ResourceTypes.PODS, new ObjectKey("default", "lost"), Deletion.usual());
+      client.delete(ResourceTypes.PODS, new ObjectKey("default", "lost"), Deletion.defaults());
       receive(api, ResourceTypes.RESOURCE_QUOTAS, ResourceTypes.PODS);
       now.set(now.get().plusSeconds(5));
       assertInstanceOf(Outcome.CheckAgainAfter.class, controller.reconcile(QUOTA));
@@ -183,15 +183,15 @@ class QuotaControllerTest {
     public void on(ResourceType type, Listener listener) {}
 
     @Override
-    public void off(ResourceType type) {}
+    public void unwatch(ResourceType type) {}
 
     @Override
-    public void wake(ObjectKey key) {
+    public void enqueue(ObjectKey key) {
       woken.add(key);
     }
 
     @Override
-    public void wakeAfter(ObjectKey key, Duration delay) {
+    public void enqueueAfter(ObjectKey key, Duration delay) {
       woken.add(key);
     }
 

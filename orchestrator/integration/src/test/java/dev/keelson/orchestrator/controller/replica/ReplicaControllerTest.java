@@ -102,7 +102,7 @@ final class ReplicaControllerTest {
     client.create(ResourceTypes.REPLICA_SETS, "default", set(2));
     changes.await("a failure", () -> sets.get(WEB).stream()
         .anyMatch(set -> set.at("/status/conditions/0/reason").asText().equals("FailedCreate")));
-    client.delete(ResourceTypes.RESOURCE_QUOTAS, new ObjectKey("default", "few"), Deletion.usual());
+    client.delete(ResourceTypes.RESOURCE_QUOTAS, new ObjectKey("default", "few"), Deletion.defaults());
     changes.await("2 available", () -> available() == 2);
     changes.await("no failure", () -> sets.get(WEB).orElseThrow().at("/status/conditions").isEmpty());
   }
@@ -165,7 +165,7 @@ final class ReplicaControllerTest {
     var there = List.copyOf(client.list(ResourceTypes.PODS, Selection.of("default")).items());
     if (!there.isEmpty()) {
       try {
-        client.delete(ResourceTypes.PODS, ObjectKey.of(there.get(random.nextInt(there.size()))), Deletion.usual());
+        client.delete(ResourceTypes.PODS, ObjectKey.of(there.get(random.nextInt(there.size()))), Deletion.defaults());
       } catch (Refusal gone) {
         assertEquals(404, gone.code());
       }

@@ -58,7 +58,7 @@ final class ServiceCidrControllerTest {
       var addresses = api.informers().of(ResourceTypes.IP_ADDRESSES);
       eventually.that(() -> "no IPAddress", () -> addresses.get(ADDRESS).isPresent());
 
-      client.delete(ResourceTypes.SERVICE_CIDRS, EXTRA, Deletion.usual());
+      client.delete(ResourceTypes.SERVICE_CIDRS, EXTRA, Deletion.defaults());
       awaitState(eventually, client, "FalseTerminating");
       assertThrows(Refusal.class, () -> createService(client, "late", "10.7.0.10"));
 
@@ -74,7 +74,7 @@ final class ServiceCidrControllerTest {
       var range = client.get(ResourceTypes.SERVICE_CIDRS, ObjectKey.of("kubernetes")).at("/spec/cidrs/0").asText();
       var address = ObjectKey.of(range.replaceFirst("0/.*", "1"));
       var eventually = new Eventually(api, ResourceTypes.IP_ADDRESSES);
-      client.delete(ResourceTypes.IP_ADDRESSES, address, Deletion.usual());
+      client.delete(ResourceTypes.IP_ADDRESSES, address, Deletion.defaults());
       eventually.that(() -> "not restored", () -> client.find(ResourceTypes.IP_ADDRESSES, address).isPresent());
       assertEquals("kubernetes", client.get(ResourceTypes.IP_ADDRESSES, address).at("/spec/parentRef/name").asText());
     }

@@ -159,7 +159,7 @@ final class StatefulSetControllerTest {
       client.patch(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, claim,
           Patch.merge(Yaml.object("{metadata: {finalizers: ['example.com/snapshot']}}")));
       var old = Metadata.uid(client.get(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, claim));
-      client.delete(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, claim, Deletion.usual());
+      client.delete(ResourceTypes.PERSISTENT_VOLUME_CLAIMS, claim, Deletion.defaults());
       pods(client).forEach(pod -> delete(client, pod));
       var eventually = new Eventually(api, ResourceTypes.PODS, ResourceTypes.EVENTS);
       eventually.that(() -> "nobody says why there is no pod", () -> {

@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.cache.WatchCache;
 import dev.keelson.orchestrator.cache.entry.EntryDecoder;
 import dev.keelson.orchestrator.cache.entry.FieldReader;
 import dev.keelson.orchestrator.custom.Converter;
-import dev.keelson.orchestrator.custom.Definition;
+import dev.keelson.orchestrator.custom.CrdResources;
 import dev.keelson.orchestrator.custom.Establishment;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.registry.ChangeLog;
@@ -55,14 +55,14 @@ final class SelectionsTest {
   @ParameterizedTest
   @CsvSource({"a=b, '', true", "a=c, '', false", "a=b, metadata.name=x, true", "'', metadata.name=y, false"})
   void labels_and_names_are_known_without_converting(String labels, String fields, boolean taken) {
-    var registry = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL);
+    var registry = Registry.builtIn(Schema.load(), RuntimeConfig.DEFAULT);
     var resource = registry.find(GroupVersion.of("autoscaling/v1"), "horizontalpodautoscalers").orElseThrow();
     var stored = registry.stored(resource);
     var store = new MemoryStore(true);
     var prefix = StoredObjects.prefix(stored);
     try (var cache = new WatchCache(store, prefix, DECODER, InstantSource.system())) {
       ChangeLog unrecorded = (_, transaction) -> transaction.apply(List.of());
-      var served = new Served(resource, stored, DOWN, new StoredObjects(store, stored, unrecorded), cache);
+      var served = new ServedVersion(resource, stored, DOWN, new StoredObjects(store, stored, unrecorded), cache);
       var json = "{\"metadata\":{\"name\":\"x\",\"labels\":{\"a\":\"b\"}}}".getBytes(StandardCharsets.UTF_8);
       var entry = DECODER.decode(new Stored(prefix + "default/x", json, 7));
       assertEquals(taken,
@@ -81,7 +81,7 @@ final class SelectionsTest {
           - {name: v2, selectableFields: [{jsonPath: .a}], schema: {openAPIV3Schema: {properties: {a: {}}}}}
           - {name: v1, storage: true}
         """));
-    var resources = Definition.resources(Establishment.of(definition, List.of(), "now"), Schema.load());
+    var resources = CrdResources.resources(Establishment.of(definition, List.of(), "now"), Schema.load());
     var calls = new AtomicInteger();
     var versions = Versions.custom(resources.getFirst(), resources.getLast(), new Converter((_, _, _) -> {
       calls.incrementAndGet();

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class HistoryQueryTest {
-  private static final Registry REGISTRY = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL);
+  private static final Registry REGISTRY = Registry.builtIn(Schema.load(), RuntimeConfig.DEFAULT);
   private static final ObjectName POD = new ObjectName("", "pods", "default", "a");
   private static final Author ALICE = new Author("alice", "", "");
 
@@ -157,7 +157,8 @@ final class HistoryQueryTest {
   }
 
   private void assertUndoRefused(String cause, Instant completeSince) {
-    var refusal = assertThrows(Refusal.class, () -> query.undo().ofUser("default", "alice", 0, () -> completeSince));
+    var refusal = assertThrows(Refusal.class, () -> query.undo()
+        .planForUser("default", "alice", 0, () -> completeSince));
     assertTrue(refusal.text().contains(cause), refusal.text());
   }
 

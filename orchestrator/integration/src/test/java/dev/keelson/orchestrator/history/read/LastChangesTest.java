@@ -10,7 +10,7 @@ import dev.keelson.orchestrator.authz.MastersAuthorizer;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.history.ObjectName;
 import dev.keelson.orchestrator.history.RecordedObjects;
-import dev.keelson.orchestrator.history.read.LastChanges.Nature;
+import dev.keelson.orchestrator.history.read.LastChanges.Category;
 import dev.keelson.orchestrator.registry.Author;
 import dev.keelson.orchestrator.registry.StoredObjects;
 import dev.keelson.orchestrator.resource.Registry;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class LastChangesTest {
-  private static final Registry REGISTRY = Registry.builtIn(Schema.load(), RuntimeConfig.USUAL);
+  private static final Registry REGISTRY = Registry.builtIn(Schema.load(), RuntimeConfig.DEFAULT);
   private static final User ROOT = new User("root", "", List.of("system:masters"), Map.of());
   private static final String CONTROLLER = "system:serviceaccount:kube-system:some-controller";
 
@@ -72,8 +72,8 @@ final class LastChangesTest {
     var first = maps.create(object("a", "1"), by("alice"));
     objects.pass(Duration.ofMinutes(1));
     maps.remove(first, by("bob"));
-    assertEquals("alice", author(ROOT, 0, Nature.OTHER));
-    assertEquals("bob", author(ROOT, 0, Nature.ABSENCE));
+    assertEquals("alice", author(ROOT, 0, Category.OTHER));
+    assertEquals("bob", author(ROOT, 0, Category.ABSENCE));
   }
 
   @Test
@@ -107,9 +107,9 @@ final class LastChangesTest {
     var deployments = objects.of("deployments");
     var stored = deployments.create(object("a", "1"), by("alice"));
     var suspects = List.of(new ObjectName("apps", "deployments", "default", "a"));
-    var problems = List.of(new LastChanges.Problem(suspects, Optional.of(start), Nature.SHORTAGE),
-        new LastChanges.Problem(suspects, Optional.of(start), Nature.OTHER),
-        new LastChanges.Problem(suspects, Optional.empty(), Nature.SHORTAGE));
+    var problems = List.of(new LastChanges.Problem(suspects, Optional.of(start), Category.SHORTAGE),
+        new LastChanges.Problem(suspects, Optional.of(start), Category.OTHER),
+        new LastChanges.Problem(suspects, Optional.empty(), Category.SHORTAGE));
     for (var step : List.of(Map.entry("bob", edit), Map.entry("carol", "metadata: {annotations: {note: b}}"))) {
       ObjectNode edited = new ObjectMapper().readerForUpdating(stored.deepCopy()).readValue(Yaml.node(step.getValue()));
       stored = deployments.replace(edited, stored, by(step.getKey())).orElseThrow();
@@ -125,10 +125,10 @@ final class LastChangesTest {
   }
 
   private String author(User user, int beganSeconds) {
-    return author(user, beganSeconds, Nature.OTHER);
+    return author(user, beganSeconds, Category.OTHER);
   }
 
-  private String author(User user, int beganSeconds, Nature nature) {
+  private String author(User user, int beganSeconds, Category nature) {
     var suspects = Stream.of("a", "b").map(name -> new ObjectName("", "configmaps", "default", name)).toList();
     var problem = new LastChanges.Problem(suspects, Optional.of(start.plusSeconds(beganSeconds)), nature);
     return changes.before(user, List.of(problem)).getFirst().map(change -> change.path("user").asText()).orElse("");

@@ -327,7 +327,7 @@ final class BackupTest {
     var trial = new TrialRestore(scratch, new DiskSpace(server.data, 0));
     var secret = server.files().requireSecret();
     try (var backup = BackupFile.open(server.save())) {
-      assertFalse(backup.unlock(secret).verifyAndFind(SavedVolumes.MARK));
+      assertFalse(backup.unlock(secret).verifyAndFind(SavedVolumes.RECORD_PREFIX));
     }
     server.put("/registry/persistentvolumes/pv", Bytes.utf8("{}"));
     server.put("/registry/configmaps/kube-system/keelson-volume-pv", Bytes.utf8("""
@@ -338,7 +338,7 @@ final class BackupTest {
     }
     server.put("/registry/secrets/kube-system/keelson-volume-backups", Bytes.utf8("{\"data\": {\"key\": \"YQ==\"}}"));
     try (var backup = BackupFile.open(server.save())) {
-      assertTrue(backup.unlock(secret).verifyAndFind(SavedVolumes.MARK));
+      assertTrue(backup.unlock(secret).verifyAndFind(SavedVolumes.RECORD_PREFIX));
       var saved = trial.run(backup, backup.unlock(secret));
       assertEquals("s", saved.catalog().getFirst().copies().getFirst().snapshot());
       assertEquals(Set.of("pv"), saved.existing());

@@ -55,7 +55,7 @@ final class IncompleteBackupTest implements VolumeBackups {
   }
 
   @Override
-  public Optional<String> copy(VolumeSettings settings, Round round) throws InterruptedException {
+  public Optional<String> copy(VolumeSettings settings, CopyRequest round) throws InterruptedException {
     owners.add(round.owner());
     attempts.add(round.attempt());
     reusedSince = round.since().time();
@@ -65,15 +65,15 @@ final class IncompleteBackupTest implements VolumeBackups {
   }
 
   @Override
-  public Checked check(VolumeSettings settings, Series series) {
+  public CheckResult check(VolumeSettings settings, Series series) {
     if (checkFails) {
       throw new UserError("the cluster does not respond");
     }
-    return new Checked(loss, List.of());
+    return new CheckResult(loss, List.of());
   }
 
   @Override
-  public int prune(VolumeSettings settings, Series series, Checked checked) {
+  public int prune(VolumeSettings settings, Series series, CheckResult checked) {
     retainedTimes = series.retained().stream().map(Moment::time).toList();
     return 0;
   }

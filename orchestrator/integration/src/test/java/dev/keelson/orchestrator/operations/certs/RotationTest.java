@@ -81,7 +81,7 @@ final class RotationTest {
     }
 
     RotatedKey authorities() {
-      return new RotatedAuthorities(api.admin(), keys, "https://localhost:6443", NOW);
+      return new RotatedCas(api.admin(), keys, "https://localhost:6443", NOW);
     }
 
     RotatedKey tokenKey() {
@@ -99,7 +99,7 @@ final class RotationTest {
     }
 
     RotationProgress take(RotatedKey key, Step step) {
-      return routes().take(new Rotation(key, handover, pki, api.admin()), step);
+      return routes().executeStep(new Rotation(key, handover, pki, api.admin()), step);
     }
 
     void refuses(Step step, String cause) throws IOException {

@@ -30,7 +30,7 @@ import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.types.rbac.v1.Role;
 import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
 import dev.keelson.orchestrator.user.User;
-import dev.keelson.orchestrator.workload.WorkloadsPage;
+import dev.keelson.orchestrator.workload.WorkloadsHandler;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -53,7 +53,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class FindingRoutesTest {
   private static final String DEFAULT = FindingRoutes.PATH + "?namespace=default";
   private static final String POD = DEFAULT + "&resource=pods&name=app";
-  private static final String OVERVIEW = WorkloadsPage.PATH + "?namespace=default";
+  private static final String OVERVIEW = WorkloadsHandler.PATH + "?namespace=default";
 
   private final LiveApi api;
   private final AutoCloseable routes;
@@ -204,11 +204,11 @@ final class FindingRoutesTest {
       other.admin().create(boats, "default",
           Yaml.object("{apiVersion: a.test/v1, kind: Boat, metadata: {name: ark, finalizers: [a.test/hold]}}"));
       assertEquals(List.of(), objects(other.admin().read(DEFAULT)));
-      assertFalse(other.server().caches().filled().stream().anyMatch(Resource::isCustom));
+      assertFalse(other.server().caches().cachedResources().stream().anyMatch(Resource::isCustom));
 
-      other.admin().delete(boats, new ObjectKey("default", "ark"), Deletion.usual());
+      other.admin().delete(boats, new ObjectKey("default", "ark"), Deletion.defaults());
       assertEquals(List.of("ark"), objects(other.admin().read(DEFAULT)));
-      assertTrue(other.server().caches().filled().stream().anyMatch(Resource::isCustom));
+      assertTrue(other.server().caches().cachedResources().stream().anyMatch(Resource::isCustom));
       assertFalse(other.user("stranger").read(DEFAULT).toString().contains("boats"));
     }
   }

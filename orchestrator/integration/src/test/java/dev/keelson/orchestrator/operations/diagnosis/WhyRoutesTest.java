@@ -58,7 +58,7 @@ final class WhyRoutesTest {
   WhyRoutesTest(@TempDir Path directory) {
     api = LiveApi.start(directory, slowStore(), Clock.systemUTC(), new SecureRandom());
     var informers = new InformerPool(new LocalAccounts(api.server()).program(), new SplittableRandom(1));
-    routes = WhyRoutes.addTo(api.server(), informers, SchedulerConfiguration.usual(), ClusterNetwork.DEFAULT);
+    routes = WhyRoutes.addTo(api.server(), informers, SchedulerConfiguration.defaults(), ClusterNetwork.DEFAULT);
     api.admin().create(ResourceTypes.NODES, "",
         Yaml.object("{metadata: {name: secret-node}, status: {allocatable: {cpu: '2', pods: '9'}}}"));
     api.admin().patch(ResourceTypes.NODES, ObjectKey.of("secret-node"),

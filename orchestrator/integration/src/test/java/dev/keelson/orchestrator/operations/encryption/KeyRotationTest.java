@@ -23,8 +23,8 @@ import dev.keelson.orchestrator.pki.SharedKeyFiles;
 import dev.keelson.orchestrator.server.page.ProgramRoutes;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.MemoryStore;
-import dev.keelson.orchestrator.storage.PageAnswer;
 import dev.keelson.orchestrator.storage.PageQuery;
+import dev.keelson.orchestrator.storage.PageResult;
 import dev.keelson.orchestrator.storage.StoreScan;
 import dev.keelson.orchestrator.storage.Stored;
 import dev.keelson.serving.lifecycle.Closer;
@@ -120,11 +120,11 @@ final class KeyRotationTest {
           b.confirm();
         }
       }
-      assertEquals(Map.of(new Prefix("secretbox:v1", key), (long) count), a.rotation.census());
+      assertEquals(Map.of(new Prefix("secretbox:v1", key), (long) count), a.rotation.countByKey());
       assertFalse(b.rotation.isUnfinished());
     }
     assertFalse(Files.readString(b.certDir.resolve(SharedKeyFiles.ENCRYPTION)).contains("key-1"));
-    assertEquals(new PageAnswer.Compacted(), raw.page(new PageQuery(SECRETS, SECRETS, 0, COUNT)));
+    assertEquals(new PageResult.Compacted(), raw.page(new PageQuery(SECRETS, SECRETS, 0, COUNT)));
 
     var refused = assertThrows(UserError.class,
         () -> new ServerEncryption(new EncryptionFlags(), home, raw, Optional::empty, Clock.systemUTC()).open(false));
@@ -148,7 +148,7 @@ final class KeyRotationTest {
         a.confirm();
       }
       assertEquals(unfinished.orElse(done.key()), done.key());
-      assertEquals(Map.of(new Prefix("secretbox:v1", done.key()), (long) COUNT), a.rotation.census());
+      assertEquals(Map.of(new Prefix("secretbox:v1", done.key()), (long) COUNT), a.rotation.countByKey());
       assertEquals(COUNT, a.readable());
     }
   }

@@ -82,7 +82,7 @@ final class FileRoutesTest {
     var follower = parts.add(new CatalogFollower(first.client(NODE)));
     var own = new FileDirectory(name, directory.resolve(name), others, follower::wake, SystemTime.CLOCK);
     new FileRoutes(own, others).addTo(server.routes());
-    follower.start(own::pass);
+    follower.start(own::reconcile);
     return follower;
   }
 
@@ -150,7 +150,7 @@ final class FileRoutesTest {
   void nodes_cannot_write_and_other_users_cannot_read() {
     var node = new FileClient(first.transport(NODE));
     assertFails("forbidden", () -> node.upload(source, file));
-    assertFails("forbidden", () -> node.copy(file, FileClient.Scope.CLUSTER, true));
+    assertFails("forbidden", () -> node.requestCopies(file, FileClient.Scope.CLUSTER, true));
     var asNode = new FileCatalog(first.client(NODE));
     assertEquals(403, assertThrows(Refusal.class, () -> asNode.put(Map.of("x", file))).code());
     catalog.put(Map.of("x", file));

@@ -135,9 +135,9 @@ final class ServerRepairTest {
   void a_refused_repair_changes_nothing() throws Exception {
     var admission = new RepairAdmission(members.get(1), store(members.get(1)), 1, (_, _) -> { }, SystemTime.CLOCK);
     var own = members.get(1).members();
-    assertTrue(admission.answer("replace/x").reason().contains("malformed"));
-    assertTrue(admission.answer("replace/1/%x".formatted(own.selfId())).reason().contains("another cluster"));
-    assertFalse(admission.answer("replace/%x/%x".formatted(own.clusterId(), own.selfId())).allows(), "it runs");
+    assertTrue(admission.handle("replace/x").reason().contains("malformed"));
+    assertTrue(admission.handle("replace/1/%x".formatted(own.selfId())).reason().contains("another cluster"));
+    assertFalse(admission.handle("replace/%x/%x".formatted(own.clusterId(), own.selfId())).allows(), "it runs");
 
     long old = damageLog();
     assertRefused(false, "--auto-repair=false");
@@ -157,7 +157,7 @@ final class ServerRepairTest {
 
   @Test
   void a_full_disk_or_store_confirms_no_repair() throws Exception {
-    var report = members.getFirst().reports().own().put("leader", "1");
+    var report = members.getFirst().reports().ownReport().put("leader", "1");
     assertTrue(MemberReports.isHealthy(report));
     assertFalse(MemberReports.isHealthy(report.put("steppedAside", true)));
 
@@ -167,7 +167,7 @@ final class ServerRepairTest {
     full.ready().get(1, MINUTES);
     assertTrue(assertThrows(Refusal.class, () -> store(full).create(KEY, value)).isStoreFull());
     var answer = new RepairAdmission(full, store(full), 1, (_, _) -> { }, SystemTime.CLOCK)
-        .answer("check/%x/%x".formatted(full.members().clusterId(), members.getFirst().members().selfId()));
+        .handle("check/%x/%x".formatted(full.members().clusterId(), members.getFirst().members().selfId()));
     assertTrue(answer.reason().contains("has an alarm"), answer::toString);
   }
 
@@ -185,7 +185,7 @@ final class ServerRepairTest {
   void wrong_keys_are_not_served_again_while_the_repair_is_refused() throws Exception {
     members.getFirst().close();
     var repair = repair(0, true);
-    repair.noteFailure(new DamagedData(CorruptionCheck.INCONSISTENT));
+    repair.recordFailure(new DamagedData(CorruptionCheck.INCONSISTENT));
     repair.watch(members.get(1), _ -> { }).close(); // must not erase what was found a moment earlier
     for (int i = 1; i <= 3; i++) {
       Files.createDirectory(home.resolve("m0/member/replaced-20260101-00000" + i));
@@ -218,7 +218,7 @@ final class ServerRepairTest {
   private RunningMember start(int index, boolean enabled) throws Exception {
     var repair = repair(index, enabled);
     var settings = settings(index);
-    return closing.add(repair.start(() -> RunningMember.start(settings, (_, cause) -> repair.noteFailure(cause))));
+    return closing.add(repair.start(() -> RunningMember.start(settings, (_, cause) -> repair.recordFailure(cause))));
   }
 
   private ServerRepair repair(int index, boolean enabled) throws Exception {

@@ -27,7 +27,7 @@ final class Machine {
   Machine(ApiClient client, Path directory, String name, String token, Set<String> members) throws IOException {
     this.directory = Files.createDirectories(directory);
     this.previous = DirectoryScan.of(directory);
-    this.reconciler = new Reconciler(client, new Copy.Holder(name, name, token), () -> members,
+    this.reconciler = new Reconciler(client, new FileInventory.Holder(name, name, token), () -> members,
         new FileEvents((about, type, reason, message) ->
             events.add(Metadata.name(about) + " " + type.text() + " " + reason + " " + message)), Machine::now);
   }
@@ -50,7 +50,7 @@ final class Machine {
   /** One scan and one pass. */
   void pass() {
     var scan = DirectoryScan.of(directory);
-    states = reconciler.pass(previous, scan);
+    states = reconciler.reconcile(previous, scan);
     previous = scan;
   }
 

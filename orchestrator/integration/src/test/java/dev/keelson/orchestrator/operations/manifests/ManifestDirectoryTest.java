@@ -78,7 +78,7 @@ final class ManifestDirectoryTest {
     var inventories = Reconciler.inventories(client);
     inventories.list().forEach(inventory -> inventories.delete(inventory.name()));
     client.list(CONFIG_MAPS, Selection.of("default")).items().stream().filter(map -> map.at("/data/v").isTextual())
-        .forEach(map -> client.delete(CONFIG_MAPS, ObjectKey.of(map), Deletion.usual()));
+        .forEach(map -> client.delete(CONFIG_MAPS, ObjectKey.of(map), Deletion.defaults()));
   }
 
   @AfterAll
@@ -356,10 +356,10 @@ final class ManifestDirectoryTest {
     one.write("app.yaml", maps("a=1"));
     settle(one);
     var inventories = Reconciler.inventories(client);
-    var copy = Copy.of(inventories.list().getFirst());
+    var copy = FileInventory.of(inventories.list().getFirst());
     var objects = new HashMap<>(copy.objects());
-    objects.replaceAll((_, _) -> Copy.PRUNING);
-    objects.put(new ObjectId("", "ConfigMap", "default", "theirs"), Copy.PRUNING);
+    objects.replaceAll((_, _) -> FileInventory.PRUNING);
+    objects.put(new ObjectId("", "ConfigMap", "default", "theirs"), FileInventory.PRUNING);
     inventories.write(copy.with(0, objects).inventory());
     settle(one);
     assertContains("kept ConfigMap default/theirs", one.events);

@@ -60,15 +60,15 @@ class KeyCheckTest {
   void the_first_server_decides_until_the_operator_replaces_its_keys() throws IOException {
     var first = keys("first");
     var other = keys("other");
-    check(first).againstStore(store);
-    assertRefused("certificate authority", () -> check(other).againstStore(store));
+    check(first).verifyAgainstStore(store);
+    assertRefused("certificate authority", () -> check(other).verifyAgainstStore(store));
     long revision = store.currentRevision();
-    check(first).againstStore(store);
+    check(first).verifyAgainstStore(store);
     assertEquals(revision, store.currentRevision(), "a restart writes nothing");
 
-    check(other, KeyFlags.NONE, true).againstStore(store);
-    check(other).againstStore(store);
-    assertRefused("certificate authority", () -> check(first).againstStore(store));
+    check(other, KeyFlags.NONE, true).verifyAgainstStore(store);
+    check(other).verifyAgainstStore(store);
+    assertRefused("certificate authority", () -> check(first).verifyAgainstStore(store));
   }
 
   @Test
@@ -76,12 +76,12 @@ class KeyCheckTest {
     var keys = keys("a");
     var old = keys.resolve("sa.key");
     var next = keys("b").resolve("ca.key");
-    check(keys).againstStore(store);
-    assertRefused("service account key", () -> check(keys, tokens(next), false).againstStore(store));
+    check(keys).verifyAgainstStore(store);
+    assertRefused("service account key", () -> check(keys, tokens(next), false).verifyAgainstStore(store));
     for (var flags : List.of(tokens(old, next), tokens(next, old), tokens(next))) {
-      check(keys, flags, false).againstStore(store);
+      check(keys, flags, false).verifyAgainstStore(store);
     }
-    assertRefused("service account key", () -> check(keys).againstStore(store));
+    assertRefused("service account key", () -> check(keys).verifyAgainstStore(store));
   }
 
   private static KeyFlags tokens(Path... files) {
@@ -91,11 +91,11 @@ class KeyCheckTest {
   @Test
   void a_server_may_get_a_client_ca_of_its_operator() throws IOException {
     var keys = keys("a");
-    check(keys).againstStore(store);
+    check(keys).verifyAgainstStore(store);
     long revision = store.currentRevision();
     var flags = new KeyFlags(
         Optional.of(keys("b").resolve("ca.crt")), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
-    check(keys, flags, false).againstStore(store);
+    check(keys, flags, false).verifyAgainstStore(store);
     assertNotEquals(revision, store.currentRevision());
   }
 
@@ -104,31 +104,31 @@ class KeyCheckTest {
     var keys = keys("a");
     store.put("/registry/configmaps/kube-system/extension-apiserver-authentication",
         Records.encode(Map.of("data", Map.of("client-ca-file", Files.readString(keys.resolve("ca.crt"))))));
-    assertRefused("certificate authority", () -> check(keys("other")).againstStore(store));
-    check(keys).againstStore(store);
+    assertRefused("certificate authority", () -> check(keys("other")).verifyAgainstStore(store));
+    check(keys).verifyAgainstStore(store);
   }
 
   @Test
   void a_member_notices_changed_keys_without_the_store() throws IOException {
     var keys = keys("a");
-    check(keys).beforeStart();
+    check(keys).verifyBeforeStart();
     check(keys).remember();
     Files.delete(keys.resolve("sa.pub"));
-    check(keys).beforeStart();
+    check(keys).verifyBeforeStart();
 
     Files.copy(keys("b").resolve("etcd/ca.crt"), keys.resolve("etcd/ca.crt"), StandardCopyOption.REPLACE_EXISTING);
-    assertRefused("certificate authority for peers", () -> check(keys).beforeStart());
-    new KeyCheck(keys, KeyFlags.NONE, home, false, false).beforeStart();
-    assertRefused("certificate authority", () -> check(home.resolve("lost")).beforeStart());
-    check(home.resolve("lost"), KeyFlags.NONE, true).beforeStart();
+    assertRefused("certificate authority for peers", () -> check(keys).verifyBeforeStart());
+    new KeyCheck(keys, KeyFlags.NONE, home, false, false).verifyBeforeStart();
+    assertRefused("certificate authority", () -> check(home.resolve("lost")).verifyBeforeStart());
+    check(home.resolve("lost"), KeyFlags.NONE, true).verifyBeforeStart();
   }
 
   @Test
   void a_short_copy_of_the_fingerprints_is_written_again() throws IOException {
     var keys = keys("a");
     Files.writeString(home.resolve("key-fingerprints.json"), "{\"auth");
-    check(keys).beforeStart();
+    check(keys).verifyBeforeStart();
     check(keys).remember();
-    assertRefused("certificate authority", () -> check(home.resolve("lost")).beforeStart());
+    assertRefused("certificate authority", () -> check(home.resolve("lost")).verifyBeforeStart());
   }
 }

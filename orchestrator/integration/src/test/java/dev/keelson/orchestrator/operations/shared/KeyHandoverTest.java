@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
 import dev.keelson.orchestrator.operations.shared.KeyHandover.Server;
-import dev.keelson.orchestrator.pki.AuthorityRotation;
+import dev.keelson.orchestrator.pki.CaRotation;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.KeyFlags;
 import dev.keelson.orchestrator.pki.PkiDirectory;
@@ -50,18 +50,18 @@ final class KeyHandoverTest {
 
   @Test
   void a_server_that_was_down_gets_all_changes_and_the_store_shows_none() throws IOException {
-    var rotation = new AuthorityRotation(issuer, NOW);
+    var rotation = new CaRotation(issuer, NOW);
     at(a).publish(_ -> CHANGE);
     at(a).publish(rotation::trust);
     at(a).publish(rotation::sign);
-    assertEquals(List.of(SERVERS.getLast()), at(a).behind());
+    assertEquals(List.of(SERVERS.getLast()), at(a).laggingServers());
     var stored = new String(
         store.get("/registry/keelson/key-changes").object().orElseThrow().value(), StandardCharsets.UTF_8);
     assertFalse(stored.contains("a secret key") || stored.contains("PRIVATE KEY"), stored);
 
     at(b).apply();
     assertEquals(SharedKeyFiles.read(a), SharedKeyFiles.read(b));
-    assertEquals(List.of(), at(a).behind());
+    assertEquals(List.of(), at(a).laggingServers());
   }
 
   @Test
@@ -72,7 +72,7 @@ final class KeyHandoverTest {
       throw new IOException("unusable");
     });
     assertThrows(IOException.class, failing::apply);
-    assertEquals(List.of(SERVERS.getLast()), at(a).behind());
+    assertEquals(List.of(SERVERS.getLast()), at(a).laggingServers());
   }
 
   @Test
@@ -87,7 +87,7 @@ final class KeyHandoverTest {
   @Test
   void a_change_that_was_cut_off_is_completed() throws IOException {
     var obstacle = Files.createDirectories(a.resolve("ca.crt.new/full"));
-    var changes = new AuthorityRotation(issuer, NOW).trust(SharedKeyFiles.read(a));
+    var changes = new CaRotation(issuer, NOW).trust(SharedKeyFiles.read(a));
     assertThrows(IOException.class, () -> SharedKeyFiles.change(a, changes));
     Files.delete(obstacle);
     assertEquals(changes.get("ca.crt"), SharedKeyFiles.read(a).get("ca.crt"));

@@ -27,9 +27,9 @@ import dev.keelson.orchestrator.operations.upgrade.Step.State;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.orchestrator.storage.ObjectStore;
-import dev.keelson.orchestrator.upgrade.Facts;
-import dev.keelson.orchestrator.upgrade.Order;
+import dev.keelson.orchestrator.upgrade.MachineReport;
 import dev.keelson.orchestrator.upgrade.PackageKind;
+import dev.keelson.orchestrator.upgrade.UpgradeOrder;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.value.RecordJson;
@@ -78,8 +78,8 @@ final class UpgradeRoutesTest {
     return RecordJson.write(new UpgradeRequest(id, List.of(PACKAGE), false, dryRun));
   }
 
-  private Order order(String node) {
-    return Order.of(client(Names.NODE_PREFIX + node, Names.NODES).read(Order.PATH));
+  private UpgradeOrder order(String node) {
+    return UpgradeOrder.of(client(Names.NODE_PREFIX + node, Names.NODES).read(UpgradeOrder.PATH));
   }
 
   private static void refused(int code, Executable request) {
@@ -112,7 +112,7 @@ final class UpgradeRoutesTest {
     bind("ada", "cluster-admin").post(UpgradeRoutes.PATH, request("a", false));
     assertEquals(PACKAGE.file().sha256(), order("n").sha256());
     refused(404, () -> order("other"));
-    refused(403, () -> client("system:node:n", "staff").read(Order.PATH));
+    refused(403, () -> client("system:node:n", "staff").read(UpgradeOrder.PATH));
   }
 
   @Test
@@ -148,28 +148,28 @@ final class UpgradeRoutesTest {
     var local = api.server().transport(User.SERVER);
     var withAgent = new Transport() {
       @Override
-      public Answer send(Request request) {
+      public Response send(Request request) {
         if (!request.target().equals("/api/v1/nodes/n/proxy/upgrade")) {
           return local.send(request);
         }
-        var state = order("n").install() ? Facts.State.DONE : Facts.State.STAGED;
+        var state = order("n").install() ? MachineReport.State.DONE : MachineReport.State.STAGED;
         calls.add(request.method() + " " + state + " " + new FileCatalog(admin).read().size());
-        var installed = new Facts.Installed("2", "amd64", PackageKind.DEB, "/usr", 100, "");
-        return new Answer(200, Records.encode(new Facts("m", installed, "", false, "a", state, "")));
+        var installed = new MachineReport.Installed("2", "amd64", PackageKind.DEB, "/usr", 100, "");
+        return new Response(200, Records.encode(new MachineReport("m", installed, "", false, "a", state, "")));
       }
 
       @Override
-      public Flow open(Request request) {
+      public StreamingResponse open(Request request) {
         return local.open(request);
       }
     };
     var peers = new PeerRequests(((Settings.Request.Start) Settings.read(List.of(), Map.of(), _ -> Map.of()))
         .settings());
-    var survey = new Survey(new RestClient(withAgent), peers, "", SystemTime.CLOCK);
+    var survey = new MachinePoller(new RestClient(withAgent), peers, "", SystemTime.CLOCK);
     try (var _ = UpgradeDriver.start(stored, survey, () -> true, events, Workers.SYSTEM)) {
       admin.post(UpgradeRoutes.PATH, request("a", false));
       var patience = new Patience();
-      while (stored.read().orElseThrow().continues() || !new FileCatalog(admin).read().isEmpty()) {
+      while (stored.read().orElseThrow().isInProgress() || !new FileCatalog(admin).read().isEmpty()) {
         assertTrue(patience.lasts(), () -> stored.read().toString());
       }
     }

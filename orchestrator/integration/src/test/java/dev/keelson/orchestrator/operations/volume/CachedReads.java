@@ -7,14 +7,14 @@ import java.util.Map;
 /** Repeats the response to a read until its resource is written. For one thread that is the only writer. */
 final class CachedReads implements Transport {
   private final Transport api;
-  private final Map<String, Map<String, Answer>> byResource = new HashMap<>();
+  private final Map<String, Map<String, Response>> byResource = new HashMap<>();
 
   CachedReads(Transport api) {
     this.api = api;
   }
 
   @Override
-  public Answer send(Request request) {
+  public Response send(Request request) {
     var segments = request.target().replace('?', '/').split("/", -1);
     boolean isNamespaced = request.target().matches("/api/v1/namespaces/[^/?]+/.*");
     var answers = byResource.computeIfAbsent(segments[isNamespaced ? 5 : 3], _ -> new HashMap<>());
@@ -26,7 +26,7 @@ final class CachedReads implements Transport {
   }
 
   @Override
-  public Flow open(Request request) {
+  public StreamingResponse open(Request request) {
     return api.open(request);
   }
 }

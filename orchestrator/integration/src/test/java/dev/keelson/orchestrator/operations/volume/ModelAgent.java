@@ -3,8 +3,8 @@ package dev.keelson.orchestrator.operations.volume;
 import static java.util.Objects.requireNonNullElse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.JobItem;
 import dev.keelson.orchestrator.volume.data.JobState;
 import dev.keelson.orchestrator.volume.data.NodeCopy;
 import dev.keelson.orchestrator.volume.data.Transfer;
@@ -37,14 +37,14 @@ final class ModelAgent {
 
   private final String node;
   private final Map<String, JobState> jobs = new HashMap<>();
-  private final Function<Item, Optional<Snapshot>> repository;
+  private final Function<JobItem, Optional<Snapshot>> repository;
   private final Set<String> departures = new HashSet<>();
   private String token = "";
   private String restored = "";
 
   record Snapshot(String id, String data) {}
 
-  ModelAgent(String node, Function<Item, Optional<Snapshot>> repository) {
+  ModelAgent(String node, Function<JobItem, Optional<Snapshot>> repository) {
     this.node = node;
     this.repository = repository;
   }

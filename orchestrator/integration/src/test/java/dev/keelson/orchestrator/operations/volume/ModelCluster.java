@@ -176,7 +176,7 @@ final class ModelCluster implements Transport {
 
   /** Commands query the nodes in parallel. */
   @Override
-  public synchronized Answer send(Request request) {
+  public synchronized Response send(Request request) {
     var target = request.target();
     if (request.method().equals("GET") && target.startsWith("/api/v1/persistentvolumes/")) {
       drive();
@@ -186,15 +186,15 @@ final class ModelCluster implements Transport {
     }
     var node = target.split("/", -1)[4];
     if (request.method().equals("GET")) {
-      return new Answer(200, RecordJson.write(inventory(node)));
+      return new Response(200, RecordJson.write(inventory(node)));
     }
     nodes.beforeWrite.run();
     var job = RecordJson.parse(new String(request.body(), UTF_8), Job.class);
-    return new Answer(200, RecordJson.write(repositories.run(job, volume -> nodes.agent(node, volume).home)));
+    return new Response(200, RecordJson.write(repositories.run(job, volume -> nodes.agent(node, volume).home)));
   }
 
   @Override
-  public Flow open(Request request) {
+  public StreamingResponse open(Request request) {
     return nodes.open(request);
   }
 }

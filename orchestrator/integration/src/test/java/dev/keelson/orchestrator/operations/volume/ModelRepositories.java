@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.operations.volume;
 
 import dev.keelson.orchestrator.value.RecordJson;
-import dev.keelson.orchestrator.volume.data.Handling;
-import dev.keelson.orchestrator.volume.data.Item;
+import dev.keelson.orchestrator.volume.data.CheckResult;
 import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.JobItem;
 import dev.keelson.orchestrator.volume.data.JobState;
-import dev.keelson.orchestrator.volume.data.Verdict;
+import dev.keelson.orchestrator.volume.data.RepositoryOptions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ final class ModelRepositories {
   }
 
   /** Takes the first candidate that exists, as an agent does, even if it is damaged. */
-  Optional<ModelAgent.Snapshot> restore(Item item) {
+  Optional<ModelAgent.Snapshot> restore(JobItem item) {
     return present(item.origin(), item.snapshots()).stream().findFirst()
         .flatMap(id -> read(item.origin(), id).map(data -> new ModelAgent.Snapshot(id, data)));
   }
@@ -62,7 +62,7 @@ final class ModelRepositories {
     return new JobState(JobState.State.DONE, "", results);
   }
 
-  private Optional<String> backUp(Item item, String data) {
+  private Optional<String> backUp(JobItem item, String data) {
     if (data.isEmpty() || (!visible().containsKey(item.volume()) && !item.snapshots().isEmpty())) {
       return Optional.empty();
     }
@@ -75,7 +75,7 @@ final class ModelRepositories {
     return Optional.of(id);
   }
 
-  private Optional<String> forget(Item item) {
+  private Optional<String> forget(JobItem item) {
     var repo = visible().get(item.volume());
     if (repo == null || !repo.snapshots.keySet().containsAll(item.handling().kept())) {
       return Optional.empty();
@@ -85,19 +85,20 @@ final class ModelRepositories {
     return Optional.of("");
   }
 
-  private Verdict check(Item item, boolean repairs) {
+  private CheckResult check(JobItem item, boolean repairs) {
     var repo = visible().get(item.volume());
     if (repo == null) {
-      return new Verdict(List.of(), "the repository has vanished", "", false);
+      return new CheckResult(List.of(), "the repository has vanished", "", false);
     }
     boolean findsCorruption = !item.handling().read().isEmpty() && repo.packs.containsValue(Pack.CORRUPT);
     if (!repairs && (findsCorruption || repo.packs.containsValue(Pack.MISSING))) {
-      return new Verdict(List.of(), "damaged", findsCorruption ? Handling.ALL_DATA : "", false);
+      return new CheckResult(List.of(), "damaged", findsCorruption ? RepositoryOptions.ALL_DATA : "", false);
     }
     repo.packs.values().removeIf(pack -> pack == Pack.MISSING || (findsCorruption && pack == Pack.CORRUPT));
     var intact = present(item.volume(), item.snapshots()).stream()
         .filter(id -> repo.packs.containsKey(repo.snapshots.get(id))).toList();
-    return new Verdict(intact, repo.packs.keySet().containsAll(repo.snapshots.values()) ? "" : "damaged", "", false);
+    return new CheckResult(intact, repo.packs.keySet().containsAll(repo.snapshots.values()) ? "" : "damaged", "",
+        false);
   }
 
   List<String> present(String volume, List<String> ids) {

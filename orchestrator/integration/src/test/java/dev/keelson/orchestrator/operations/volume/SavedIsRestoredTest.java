@@ -20,12 +20,12 @@ import dev.keelson.orchestrator.operations.backup.volume.Verifier;
 import dev.keelson.orchestrator.operations.backup.volume.VolumeBackups;
 import dev.keelson.orchestrator.operations.backup.volume.VolumeFlags;
 import dev.keelson.orchestrator.operations.backup.volume.VolumeSettings;
+import dev.keelson.orchestrator.operations.restore.volume.BackupSelector;
+import dev.keelson.orchestrator.operations.restore.volume.ClaimRestorer;
 import dev.keelson.orchestrator.operations.restore.volume.MissingVolumes;
-import dev.keelson.orchestrator.operations.restore.volume.Restoring;
-import dev.keelson.orchestrator.operations.restore.volume.Wanted;
 import dev.keelson.orchestrator.operations.volume.ModelRepositories.Pack;
 import dev.keelson.orchestrator.types.core.v1.Pod;
-import dev.keelson.orchestrator.volume.data.Copy;
+import dev.keelson.orchestrator.volume.data.BackupCopy;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.seeds.Seeds;
 import java.io.IOException;
@@ -279,7 +279,7 @@ final class SavedIsRestoredTest {
   /** The steps of {@code Saver}, whose own store would not be that of the API. */
   private void backUpAndPrune() throws IOException, InterruptedException {
     var catalog = new Catalog(cluster.client);
-    var lacking = new Copier(cluster.client, SETTINGS, new VolumeBackups.Round(owner, "attempt", Moment.END),
+    var lacking = new Copier(cluster.client, SETTINGS, new VolumeBackups.CopyRequest(owner, "attempt", Moment.END),
         () -> now, this::noteSaved).run();
     var existing = CLAIMS.stream().map(this::volume).collect(Collectors.toSet());
     retained.add(new StoreBackup(new Moment(now, catalog.revision()), cluster.saveStore(),
@@ -350,7 +350,8 @@ final class SavedIsRestoredTest {
     var before = CLAIMS.stream().map(this::data).toList();
     boolean wereTogether = sharesPod && nodeCount() == 1;
     var target = claim.node().equals("a") ? "b" : "a";
-    boolean moved = run("volumes move " + name, () -> new Moving(cluster.client, log::add).move(claim.key(), target));
+    boolean moved = run("volumes move " + name, () -> new VolumeMover(cluster.client, log::add)
+        .move(claim.key(), target));
     assertEquals(before, CLAIMS.stream().map(this::data).toList(), "the data after a move");
     assertTrue(moved ? cluster.claim(name).orElseThrow().node().equals(target) : isDisturbed || before.contains(""));
     assertTrue(!wereTogether || nodeCount() == 1, "the claims of a pod are split");
@@ -360,34 +361,34 @@ final class SavedIsRestoredTest {
     return LocalClaim.list(cluster.client).stream().map(LocalClaim::node).distinct().count();
   }
 
-  private Restoring restoring(boolean allowsOlder) {
-    return new Restoring(cluster.client, new S3Flags(), Optional.empty(), allowsOlder, log::add);
+  private ClaimRestorer restoring(boolean allowsOlder) {
+    return new ClaimRestorer(cluster.client, new S3Flags(), Optional.empty(), allowsOlder, log::add);
   }
 
   private void restoreNewest(String claim) throws InterruptedException {
     var meanings = ledger.meanings(claim, volume(claim));
     boolean isObvious = meanings.size() == 1 && !data(claim).isEmpty();
-    boolean restored = restore(claim, new Wanted.Newest(), meanings.size() == 1 ? meanings : List.of());
+    boolean restored = restore(claim, new BackupSelector.Newest(), meanings.size() == 1 ? meanings : List.of());
     assertTrue(restored || isDisturbed || !isObvious || !isRestorable(meanings.getFirst()), "refused without a cause");
   }
 
   /** By its snapshot or its time, which several backups may have. */
   private void restoreNamed(String claim) throws InterruptedException {
     var listed = new Catalog(cluster.client).all().stream().flatMap(record -> record.copies().stream())
-        .map(Copy::snapshot).toList();
+        .map(BackupCopy::snapshot).toList();
     var choices = ledger.entries().stream()
         .filter(entry -> entry.claim().equals(claim) && listed.contains(entry.snapshot())).toList();
     if (!choices.isEmpty()) {
       var entry = pick(choices);
       boolean byTime = random.nextBoolean()
           && choices.stream().filter(other -> other.time().equals(entry.time())).count() == 1;
-      var wanted = byTime ? new Wanted.Until(entry.time()) : new Wanted.Snapshot(entry.snapshot());
+      var wanted = byTime ? new BackupSelector.Until(entry.time()) : new BackupSelector.Snapshot(entry.snapshot());
       assertTrue(restore(claim, wanted, List.of(entry)) || isDisturbed || !isRestorable(entry), "refused " + entry);
     }
   }
 
   /** Nothing may change without the one right backup. */
-  private boolean restore(String claim, Wanted wanted, List<Ledger.Entry> right) throws InterruptedException {
+  private boolean restore(String claim, BackupSelector wanted, List<Ledger.Entry> right) throws InterruptedException {
     var before = data(claim);
     var last = cluster.claim(claim).flatMap(found -> Transfer.of(found.volume()));
     boolean succeeded = run("volumes restore " + claim + " " + wanted,

@@ -135,7 +135,7 @@ final class TransferKillsTest {
           throw new IllegalStateException(interrupted);
         }
         if (!nodes.silent.isEmpty()) {
-          nodes.pass(Agents.SILENCE_MAX.plusSeconds(1));
+          nodes.pass(Agents.AGENT_TIMEOUT.plusSeconds(1));
         }
         runPod();
       }

@@ -25,9 +25,9 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.VolumeClaims;
-import dev.keelson.orchestrator.volume.data.Copy;
-import dev.keelson.orchestrator.volume.data.Item;
+import dev.keelson.orchestrator.volume.data.BackupCopy;
 import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.JobItem;
 import dev.keelson.orchestrator.volume.data.Peer;
 import dev.keelson.orchestrator.volume.data.Repository;
 import dev.keelson.orchestrator.volume.data.Transfer;
@@ -144,7 +144,7 @@ final class TransfersTest {
       assertEquals(List.of(end, end), driveTo(end, nodes.transfers().move(CLAIM, "").toArray(String[]::new)));
     } else {
       var driver = nodes.driver("data");
-      nodes.pass(Agents.SILENCE_MAX.plusSeconds(1));
+      nodes.pass(Agents.AGENT_TIMEOUT.plusSeconds(1));
       driver.step();
       assertEquals(List.of(end), driveTo(end, "data"));
     }
@@ -170,7 +170,7 @@ final class TransfersTest {
     nodes.driver("data").step();
     assertEquals(ClaimPods.GRACE_MAX.toSeconds(),
         nodes.admin.get(Pod.TYPE, TwoNodes.POD).metadata().deletionGracePeriodSeconds().orElseThrow());
-    nodes.admin.delete(Pod.TYPE, TwoNodes.POD, Deletion.usual().graceSeconds(0));
+    nodes.admin.delete(Pod.TYPE, TwoNodes.POD, Deletion.defaults().graceSeconds(0));
     nodes.agent("a", "data").inUse = false;
     for (int step = 0; step < 4; step++) {
       nodes.driver("data").step();
@@ -208,7 +208,7 @@ final class TransfersTest {
     assertFails("upgrade the agent of a", () -> nodes.transfers().move(CLAIM, "b"));
     nodes.setReady("a", false);
     assertFails("keelson volumes restore default/data", () -> nodes.transfers().move(CLAIM, "b"));
-    nodes.admin.delete(PersistentVolumeClaim.TYPE, CLAIM, Deletion.usual());
+    nodes.admin.delete(PersistentVolumeClaim.TYPE, CLAIM, Deletion.defaults());
     assertFails("is being deleted", () -> nodes.transfers().move(CLAIM, "b"));
   }
 
@@ -217,7 +217,7 @@ final class TransfersTest {
     var volume = nodes.restore(NEW, "b");
     nodes.admin.patch(Node.TYPE, ObjectKey.of("b"), Patch.merge(Yaml.object("metadata: {annotations: null}")));
     driveTo(Phase.ABORTING, volume);
-    assertEquals(Agents.unverifiable("b"), nodes.state(volume).transfer().message());
+    assertEquals(Agents.noCertificateError("b"), nodes.state(volume).transfer().message());
     assertEquals("", nodes.agent("b", volume).incoming);
   }
 
@@ -257,10 +257,10 @@ final class TransfersTest {
     var volume = nodes.restore(NEW, "b");
     nodes.agent("b", volume).isSlow = true;
     var job = new Job("slow", Job.Kind.RESTORE, nodes.state(volume).transfer().id(),
-        List.of(new Item(volume, 0, false, "", "", List.of())), Repository.NONE, Peer.NONE);
+        List.of(new JobItem(volume, 0, false, "", "", List.of())), Repository.NONE, Peer.NONE);
     var nanos = new AtomicLong();
     assertFails("no progress for 6 hours", () -> new Agents(new RestClient(nodes))
-        .run("b", job, _ -> { }, () -> nanos.addAndGet(Agents.STALL_MAX.toNanos() / 3)));
+        .run("b", job, _ -> { }, () -> nanos.addAndGet(Agents.STALL_TIMEOUT.toNanos() / 3)));
   }
 
   @Test
@@ -302,10 +302,11 @@ final class TransfersTest {
     assertThrows(Refusal.class, () -> nodes.state("data").commit("/b"));
     driveTo(Phase.STOPPING, "data");
     var state = nodes.state("data");
-    assertThrows(Refusal.class, () -> state.write(volume -> PersistentVolumes.locate(volume.copy(), "a", "/b")));
-    assertThrows(Refusal.class, () -> state.write(volume -> PersistentVolumes.locate(volume.copy(), "b", "/a")));
+    assertThrows(Refusal.class, () -> state.write(volume -> PersistentVolumes.setLocation(volume.copy(), "a", "/b")));
+    assertThrows(Refusal.class, () -> state.write(volume -> PersistentVolumes.setLocation(volume.copy(), "b", "/a")));
     assertThrows(Refusal.class, () -> state.write(
-        volume -> PersistentVolumes.locate(state.transfer().in(Phase.COMMITTED).annotate(volume), "c", "/b")));
+        volume -> PersistentVolumes.setLocation(state.transfer().inPhase(Phase.COMMITTED).annotate(volume), "c",
+            "/b")));
   }
 
   @Test
@@ -325,7 +326,7 @@ final class TransfersTest {
     var volume = nodes.admin.get(PersistentVolume.TYPE, ObjectKey.of("data"));
     var one = new Catalog(new RestClient(nodes));
     var other = new Catalog(nodes.admin);
-    var newer = new Copy("s2", "2026-01-01T00:00:00.5Z", "/backups", "other", "a", 1, false);
+    var newer = new BackupCopy("s2", "2026-01-01T00:00:00.5Z", "/backups", "other", "a", 1, false);
     nodes.beforeWrite = () -> other.add(volume, Map.of(), newer);
     one.add(volume, Map.of(), TwoNodes.COPY);
     assertEquals(List.of(TwoNodes.COPY, newer), other.all().getFirst().copies());

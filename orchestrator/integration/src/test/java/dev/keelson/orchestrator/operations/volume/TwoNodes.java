@@ -20,11 +20,11 @@ import dev.keelson.orchestrator.types.core.v1.Volume;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
+import dev.keelson.orchestrator.volume.data.BackupCopy;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
-import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.Inventory;
-import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.JobItem;
 import dev.keelson.orchestrator.volume.data.Repository;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,12 +42,13 @@ import java.util.function.Function;
 final class TwoNodes implements Transport {
   static final ObjectKey CLAIM = new ObjectKey("default", "data");
   static final ObjectKey POD = new ObjectKey("default", "app");
-  static final Copy COPY = new Copy("s1", "2026-01-01T00:00:00Z", "/backups", "server", "a", 1 << 20, false);
+  static final BackupCopy COPY = new BackupCopy("s1", "2026-01-01T00:00:00Z", "/backups", "server", "a",
+      1 << 20, false);
 
   final ApiClient admin;
   final Set<String> silent = new HashSet<>();
   boolean isOutdated;
-  Function<Item, Optional<ModelAgent.Snapshot>> repository =
+  Function<JobItem, Optional<ModelAgent.Snapshot>> repository =
       _ -> Optional.of(new ModelAgent.Snapshot(COPY.snapshot(), ModelAgent.BACKUP));
 
   /** Runs before each request that may change something. */
@@ -88,7 +89,7 @@ final class TwoNodes implements Transport {
 
   /** No controller runs that would remove the finalizers. */
   void remove(ResourceType type, ObjectKey key) {
-    admin.delete(type, key, Deletion.usual().graceSeconds(0));
+    admin.delete(type, key, Deletion.defaults().graceSeconds(0));
     if (admin.find(type, key).isPresent()) {
       admin.patch(type, key, Patch.merge(Yaml.object("metadata: {finalizers: null}")));
     }
@@ -121,7 +122,7 @@ final class TwoNodes implements Transport {
   }
 
   void createClaim(String name, String volume, String node) {
-    admin.create(PersistentVolume.TYPE, "", PersistentVolumes.locate(PersistentVolume.of(Yaml.object("""
+    admin.create(PersistentVolume.TYPE, "", PersistentVolumes.setLocation(PersistentVolume.of(Yaml.object("""
         metadata: {name: %s, annotations: {pv.kubernetes.io/provisioned-by: local.keelson.dev}}
         spec:
           capacity: {storage: 1Mi}
@@ -170,7 +171,7 @@ final class TwoNodes implements Transport {
   }
 
   @Override
-  public Answer send(Request request) {
+  public Response send(Request request) {
     boolean reads = request.method().equals("GET");
     if (!reads) {
       beforeWrite.run();
@@ -180,20 +181,20 @@ final class TwoNodes implements Transport {
     }
     var node = request.target().split("/", -1)[4];
     if (isOutdated || silent.contains(node)) {
-      return new Answer(isOutdated ? 404 : 503, new byte[0]);
+      return new Response(isOutdated ? 404 : 503, new byte[0]);
     }
     if (reads) {
       var used = Map.of("data", -1L, "log", -1L);
-      return new Answer(200, RecordJson.write(new Inventory(used, List.of(), List.of(), Map.of())));
+      return new Response(200, RecordJson.write(new Inventory(used, List.of(), List.of(), Map.of())));
     }
     var job = RecordJson.parse(new String(request.body(), UTF_8), Job.class);
     var volume = job.items().getFirst().volume();
     var peer = Optional.of(job.peer().node()).filter(name -> !silent.contains(name)).map(name -> agent(name, volume));
-    return new Answer(200, RecordJson.write(agent(node, volume).handle(job, () -> state(volume).transfer(), peer)));
+    return new Response(200, RecordJson.write(agent(node, volume).handle(job, () -> state(volume).transfer(), peer)));
   }
 
   @Override
-  public Flow open(Request request) {
+  public StreamingResponse open(Request request) {
     return api.open(request);
   }
 }

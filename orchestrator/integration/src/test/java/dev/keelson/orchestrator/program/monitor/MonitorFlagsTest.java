@@ -137,7 +137,7 @@ final class MonitorFlagsTest {
   private void open(MonitorFlags flags, int usualPort) throws IOException {
     var metrics = new WorkMetrics();
     var _ = metrics.queue("job");
-    var pages = new MonitorPages(metrics, JsonNodeFactory.instance.objectNode().put("a", 1),
+    var pages = new MonitorEndpoints(metrics, JsonNodeFactory.instance.objectNode().put("a", 1),
         new ZPages("kube-scheduler", Release.LATEST, Map::of, InstantSource.system()));
     flags.open(usualPort, pages, api.user("system:kube-scheduler"), InstantSource.system(), new SplittableRandom(1),
         parts);

@@ -9,16 +9,16 @@ final class ByteSink {
   private static final boolean[] PLAIN = new boolean[0x80];
 
   static {
-    for (char letter = 0; letter < PLAIN.length; letter++) {
-      PLAIN[letter] = TextWriter.isPlain(letter);
+    for (char c = 0; c < PLAIN.length; c++) {
+      PLAIN[c] = TextWriter.isPlain(c);
     }
   }
 
   private byte[] bytes;
   private int length;
 
-  ByteSink(int bytesAtFirst) {
-    bytes = new byte[bytesAtFirst];
+  ByteSink(int initialCapacity) {
+    bytes = new byte[initialCapacity];
   }
 
   void write(int value) {
@@ -49,36 +49,36 @@ final class ByteSink {
   }
 
   /** Turns the bytes from {@code start} on into a protobuf field, by inserting its tag and length before them. */
-  void enclose(int start, int tag) {
+  void wrapAsField(int start, int tag) {
     var end = length;
     varint(tag);
     varint(end - start);
     var head = length - end;
-    repeat(end, length); // saves the head where the moved content does not overwrite it
+    appendCopy(end, length); // saves the head where the moved content does not overwrite it
     System.arraycopy(bytes, start, bytes, start + head, end - start);
     System.arraycopy(bytes, end + head, bytes, start, head);
     length = end + head;
   }
 
   /** Writes a string as UTF-8, prefixed with its length in bytes. */
-  void prefixed(char[] letters, int from, int count) {
+  void writePrefixed(char[] chars, int from, int count) {
     var start = length;
     varint(count);
     reserve(count);
     for (var i = from; i < from + count; i++) {
-      if (letters[i] >= 0x80) {
+      if (chars[i] >= 0x80) {
         length = start;
-        var utf8 = new String(letters, from, count).getBytes(StandardCharsets.UTF_8);
+        var utf8 = new String(chars, from, count).getBytes(StandardCharsets.UTF_8);
         varint(utf8.length);
         write(utf8);
         return;
       }
-      bytes[length++] = (byte) letters[i];
+      bytes[length++] = (byte) chars[i];
     }
   }
 
   /** Appends a copy of a range of the written bytes. */
-  void repeat(int start, int end) {
+  void appendCopy(int start, int end) {
     reserve(end - start);
     System.arraycopy(bytes, start, bytes, length, end - start);
     length += end - start;
@@ -97,17 +97,17 @@ final class ByteSink {
   }
 
   /** Writes the longest ASCII prefix that needs no JSON escapes, and returns its length. */
-  int plain(String text) {
+  int writePlainPrefix(String text) {
     reserve(text.length());
     var into = bytes;
     var start = length;
     var at = 0;
     for (int end = text.length(); at < end; at++) {
-      var letter = text.charAt(at);
-      if (letter >= PLAIN.length || !PLAIN[letter]) {
+      var c = text.charAt(at);
+      if (c >= PLAIN.length || !PLAIN[c]) {
         break;
       }
-      into[start + at] = (byte) letter;
+      into[start + at] = (byte) c;
     }
     length += at;
     return at;

@@ -13,9 +13,9 @@ import java.util.TreeMap;
 
 /** Writes a tree with its fields in the order of the schema. Trees usually have that order already. */
 final class JsonWriter {
-  private static final int BYTES_AT_FIRST = 2048;
+  private static final int INITIAL_CAPACITY = 2048;
 
-  private final ByteSink out = new ByteSink(BYTES_AT_FIRST);
+  private final ByteSink out = new ByteSink(INITIAL_CAPACITY);
   private final TextWriter texts = new TextWriter(out);
 
   byte[] bytes() {

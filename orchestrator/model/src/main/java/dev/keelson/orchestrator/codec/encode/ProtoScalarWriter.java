@@ -27,17 +27,17 @@ final class ProtoScalarWriter {
       case BYTES -> {
         var start = out.length();
         out.write(tokens.getBinaryValue());
-        out.enclose(start, ProtoWriter.tag(number));
+        out.wrapAsField(start, ProtoWriter.tag(number));
       }
-      case BOOL -> whole(number, tokens.getBooleanValue() ? 1 : 0);
-      case INT32, INT64 -> whole(number, tokens.getLongValue());
+      case BOOL -> integer(number, tokens.getBooleanValue() ? 1 : 0);
+      case INT32, INT64 -> integer(number, tokens.getLongValue());
       case DOUBLE -> floating(number, tokens.getDoubleValue());
       case TIME -> time(number, Times.parse(tokens.getText()).truncatedTo(ChronoUnit.SECONDS));
       case MICRO_TIME -> time(number, Times.parseMicros(tokens.getText()));
       case QUANTITY -> {
         var start = out.length();
         text(1);
-        out.enclose(start, ProtoWriter.tag(number));
+        out.wrapAsField(start, ProtoWriter.tag(number));
       }
       case INT_OR_STRING -> intOrString(number);
     }
@@ -46,10 +46,10 @@ final class ProtoScalarWriter {
   /** Writes the current token as a string. It may be a member's name. */
   void text(int number) throws IOException {
     out.varint(ProtoWriter.tag(number));
-    out.prefixed(tokens.getTextCharacters(), tokens.getTextOffset(), tokens.getTextLength());
+    out.writePrefixed(tokens.getTextCharacters(), tokens.getTextOffset(), tokens.getTextLength());
   }
 
-  private void whole(int number, long value) {
+  private void integer(int number, long value) {
     out.varint(number << 3 | ProtoCursor.VARINT);
     out.varint(value);
   }
@@ -64,22 +64,22 @@ final class ProtoScalarWriter {
 
   private void time(int number, Instant time) {
     var start = out.length();
-    whole(1, time.getEpochSecond());
-    whole(2, time.getNano());
-    out.enclose(start, ProtoWriter.tag(number));
+    integer(1, time.getEpochSecond());
+    integer(2, time.getNano());
+    out.wrapAsField(start, ProtoWriter.tag(number));
   }
 
   private void intOrString(int number) throws IOException {
     var start = out.length();
     var isText = tokens.currentToken() == JsonToken.VALUE_STRING;
-    whole(1, isText ? 1 : 0);
-    whole(2, isText ? 0 : tokens.getLongValue());
+    integer(1, isText ? 1 : 0);
+    integer(2, isText ? 0 : tokens.getLongValue());
     if (isText) {
       text(3);
     } else {
       out.varint(ProtoWriter.tag(3));
       out.write(0);
     }
-    out.enclose(start, ProtoWriter.tag(number));
+    out.wrapAsField(start, ProtoWriter.tag(number));
   }
 }

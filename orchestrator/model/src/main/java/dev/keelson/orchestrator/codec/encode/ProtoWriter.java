@@ -6,9 +6,9 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.keelson.orchestrator.codec.ProtoCursor;
 import dev.keelson.orchestrator.codec.Unions;
-import dev.keelson.orchestrator.codec.encode.MessageForm.Inner;
-import dev.keelson.orchestrator.codec.encode.MessageForm.Part;
-import dev.keelson.orchestrator.codec.encode.MessageForm.Slot;
+import dev.keelson.orchestrator.codec.encode.MessageLayout.Inner;
+import dev.keelson.orchestrator.codec.encode.MessageLayout.Part;
+import dev.keelson.orchestrator.codec.encode.MessageLayout.Slot;
 import dev.keelson.orchestrator.schema.AnyShape;
 import dev.keelson.orchestrator.schema.ListShape;
 import dev.keelson.orchestrator.schema.MapShape;
@@ -61,12 +61,12 @@ final class ProtoWriter {
     return number << 3 | ProtoCursor.LENGTH;
   }
 
-  private void struct(MessageForm form) throws IOException {
+  private void struct(MessageLayout layout) throws IOException {
     var start = out.length();
-    var places = new int[2 * form.size()];
+    var offsets = new int[2 * layout.size()];
     while (tokens.nextToken() == JsonToken.FIELD_NAME) {
-      var position = form.shape().position(tokens.currentName());
-      var member = form.field(position);
+      var position = layout.shape().position(tokens.currentName());
+      var member = layout.field(position);
       if (tokens.nextToken() == JsonToken.VALUE_NULL) {
         continue;
       }
@@ -74,30 +74,30 @@ final class ProtoWriter {
         tokens.skipChildren(); // kind and apiVersion, which the envelope has
         continue;
       }
-      places[2 * position] = out.length();
-      field(member, form.shape());
-      places[2 * position + 1] = out.length();
+      offsets[2 * position] = out.length();
+      field(member, layout.shape());
+      offsets[2 * position + 1] = out.length();
     }
     var end = out.length();
-    assemble(form.parts(), places);
+    assemble(layout.parts(), offsets);
     out.cut(start, end);
   }
 
-  /** @param places where the value of each field begins and ends; equal if it is absent */
-  private void assemble(List<Part> parts, int[] places) {
+  /** @param offsets where the value of each field begins and ends; equal if it is absent */
+  private void assemble(List<Part> parts, int[] offsets) {
     for (var part : parts) {
       switch (part) {
         case Slot(int position, var absent) -> {
-          if (places[2 * position] == places[2 * position + 1]) {
+          if (offsets[2 * position] == offsets[2 * position + 1]) {
             out.write(absent.bytes());
           } else {
-            out.repeat(places[2 * position], places[2 * position + 1]);
+            out.appendCopy(offsets[2 * position], offsets[2 * position + 1]);
           }
         }
         case Inner(int number, var inner) -> {
           var start = out.length();
-          assemble(inner, places);
-          out.enclose(start, tag(number));
+          assemble(inner, offsets);
+          out.wrapAsField(start, tag(number));
         }
       }
     }
@@ -127,7 +127,7 @@ final class ProtoWriter {
     scalars.text(1);
     tokens.nextToken();
     value(values, 2, member, outer);
-    out.enclose(start, tag(member.number()));
+    out.wrapAsField(start, tag(member.number()));
   }
 
   private void value(Shape shape, int number, Member.Plain member, StructShape outer) throws IOException {
@@ -147,8 +147,8 @@ final class ProtoWriter {
 
   private void message(StructShape struct, int number) throws IOException {
     var start = out.length();
-    struct(MessageForm.of(struct));
-    out.enclose(start, tag(number));
+    struct(MessageLayout.of(struct));
+    out.wrapAsField(start, tag(number));
   }
 
   /** Writes a list of strings wrapped in a message, as its repeated field 1. */
@@ -157,7 +157,7 @@ final class ProtoWriter {
     while (tokens.nextToken() != JsonToken.END_ARRAY) {
       scalars.text(1);
     }
-    out.enclose(start, tag(number));
+    out.wrapAsField(start, tag(number));
   }
 
   /** Writes arbitrary JSON unchanged, wrapped in a message. */
@@ -168,8 +168,8 @@ final class ProtoWriter {
     var to = (int) tokens.currentLocation().getByteOffset();
     var start = out.length();
     out.write(json, from, to - from);
-    out.enclose(start, tag(1));
-    out.enclose(start, tag(number));
+    out.wrapAsField(start, tag(1));
+    out.wrapAsField(start, tag(number));
   }
 
   /** Writes a union: a schema, a list of schemas or names, or a boolean. */
@@ -190,6 +190,6 @@ final class ProtoWriter {
         }
       }
     }
-    out.enclose(start, tag(number));
+    out.wrapAsField(start, tag(number));
   }
 }

@@ -12,9 +12,9 @@ import java.nio.charset.StandardCharsets;
 
 /** What Go writes into protobuf messages for unset values. */
 final class ProtoZeros {
-  private static final int BYTES_AT_FIRST = 16;
-  private static final byte[] NO_QUANTITY = {0x0a, 1, '0'};
-  private static final byte[] NO_NUMBER = {0x08, 0, 0x10, 0, 0x1a, 0};
+  private static final int INITIAL_CAPACITY = 16;
+  private static final byte[] ZERO_QUANTITY = {0x0a, 1, '0'};
+  private static final byte[] ZERO_INT_OR_STRING = {0x08, 0, 0x10, 0, 0x1a, 0};
   private static final byte[] EMPTY_OBJECT = "{}".getBytes(StandardCharsets.US_ASCII);
 
   private ProtoZeros() {}
@@ -28,9 +28,9 @@ final class ProtoZeros {
 
   /** Returns the zero value of a list item or map value, with its tag. */
   static byte[] of(Shape shape, int number) {
-    var out = new ByteSink(BYTES_AT_FIRST);
+    var out = new ByteSink(INITIAL_CAPACITY);
     switch (shape) {
-      case AnyShape _, ListShape _, MapShape _ -> out.enclose(0, ProtoWriter.tag(number));
+      case AnyShape _, ListShape _, MapShape _ -> out.wrapAsField(0, ProtoWriter.tag(number));
       case StructShape struct -> out.write(ProtoWriter.field(number, EMPTY_OBJECT, struct));
       case ScalarShape scalar -> scalar(scalar, number, out);
     }
@@ -48,14 +48,14 @@ final class ProtoZeros {
         out.varint(number << 3 | ProtoCursor.FIXED64);
         out.write(new byte[Double.BYTES]);
       }
-      case STRING, DURATION, TIME, MICRO_TIME -> out.enclose(0, ProtoWriter.tag(number));
+      case STRING, DURATION, TIME, MICRO_TIME -> out.wrapAsField(0, ProtoWriter.tag(number));
       case QUANTITY -> {
-        out.write(NO_QUANTITY);
-        out.enclose(0, ProtoWriter.tag(number));
+        out.write(ZERO_QUANTITY);
+        out.wrapAsField(0, ProtoWriter.tag(number));
       }
       case INT_OR_STRING -> {
-        out.write(NO_NUMBER);
-        out.enclose(0, ProtoWriter.tag(number));
+        out.write(ZERO_INT_OR_STRING);
+        out.wrapAsField(0, ProtoWriter.tag(number));
       }
     }
   }

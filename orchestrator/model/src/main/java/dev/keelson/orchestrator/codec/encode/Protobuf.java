@@ -58,7 +58,7 @@ public final class Protobuf {
     var start = out.length();
     text(1, apiVersion, out);
     text(2, kind, out);
-    out.enclose(start, ProtoWriter.tag(1));
+    out.wrapAsField(start, ProtoWriter.tag(1));
   }
 
   /** Returns the tag and length of a length-delimited field. */
@@ -72,6 +72,6 @@ public final class Protobuf {
   private static void text(int number, String value, ByteSink out) {
     var start = out.length();
     out.write(value.getBytes(StandardCharsets.UTF_8));
-    out.enclose(start, ProtoWriter.tag(number));
+    out.wrapAsField(start, ProtoWriter.tag(number));
   }
 }

@@ -14,33 +14,33 @@ final class TextWriter {
 
   void write(String text) {
     out.write('"');
-    for (var i = out.plain(text); i < text.length(); i++) {
-      var letter = text.charAt(i);
-      if (letter >= 0x80) {
-        i += beyondAscii(text, i);
-      } else if (isPlain(letter)) {
-        out.write(letter);
+    for (var i = out.writePlainPrefix(text); i < text.length(); i++) {
+      var c = text.charAt(i);
+      if (c >= 0x80) {
+        i += writeNonAscii(text, i);
+      } else if (isPlain(c)) {
+        out.write(c);
       } else {
-        out.ascii(JsonEscapes.KUBERNETES.of(letter));
+        out.ascii(JsonEscapes.KUBERNETES.of(c));
       }
     }
     out.write('"');
   }
 
   /** Whether an ASCII character is written without an escape. */
-  static boolean isPlain(char letter) {
-    return letter >= ' ' && letter != '"' && letter != '\\' && letter != '<' && letter != '>' && letter != '&';
+  static boolean isPlain(char c) {
+    return c >= ' ' && c != '"' && c != '\\' && c != '<' && c != '>' && c != '&';
   }
 
   /** Writes a non-ASCII character. Returns the number of extra chars consumed: 1 for a surrogate pair. */
-  private int beyondAscii(String text, int at) {
-    var letter = text.charAt(at);
-    if (letter == '\u2028' || letter == '\u2029') {
-      out.ascii(JsonEscapes.KUBERNETES.of(letter));
+  private int writeNonAscii(String text, int at) {
+    var c = text.charAt(at);
+    if (c == '\u2028' || c == '\u2029') {
+      out.ascii(JsonEscapes.KUBERNETES.of(c));
       return 0;
     }
-    if (!Character.isSurrogate(letter)) {
-      utf8(letter);
+    if (!Character.isSurrogate(c)) {
+      utf8(c);
       return 0;
     }
     var point = text.codePointAt(at);

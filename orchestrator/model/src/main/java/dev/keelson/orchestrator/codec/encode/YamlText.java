@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /** Writes trees as YAML. */
 public final class YamlText {
   /** Timestamps and base-60 numbers, which YAML 1.1 parsers read as strings only if quoted. */
-  private static final Pattern NOT_TEXT =
+  private static final Pattern NEEDS_QUOTES =
       Pattern.compile("\\d{4}-\\d\\d?-\\d\\d?([Tt ].*)?|[-+]?\\d[\\d_]*(:[0-5]?\\d)+(\\.[\\d_]*)?");
 
   private static final StringQuotingChecker QUOTING = new StringQuotingChecker.Default() {
@@ -21,7 +21,7 @@ public final class YamlText {
 
     @Override
     public boolean needToQuoteValue(String value) {
-      return super.needToQuoteValue(value) || NOT_TEXT.matcher(value).matches();
+      return super.needToQuoteValue(value) || NEEDS_QUOTES.matcher(value).matches();
     }
   };
 

@@ -16,7 +16,7 @@ public final class GoSyntax {
   private int levels;
   private int at;
   /** Whether a value must follow. A flag instead of recursion, because the input determines the depth. */
-  private boolean valueDue = true;
+  private boolean expectsValue = true;
 
   private GoSyntax(byte[] text, int levelsMax) {
     this.text = text;
@@ -42,9 +42,9 @@ public final class GoSyntax {
   }
 
   private void scan() {
-    while (valueDue || levels > 0) {
-      if (valueDue) {
-        valueDue = false;
+    while (expectsValue || levels > 0) {
+      if (expectsValue) {
+        expectsValue = false;
         value();
       } else if (objects.get(levels - 1)) {
         afterMember();
@@ -69,7 +69,7 @@ public final class GoSyntax {
       case 'n' -> literal("null");
       case '-' -> negative();
       case '0' -> fraction();
-      case '1', '2', '3', '4', '5', '6', '7', '8', '9' -> whole();
+      case '1', '2', '3', '4', '5', '6', '7', '8', '9' -> number();
       default -> {
         at--;
         throw invalid("looking for beginning of value");
@@ -99,7 +99,7 @@ public final class GoSyntax {
     expect('"', "looking for beginning of object key string");
     string();
     expect(':', "after object key");
-    valueDue = true;
+    expectsValue = true;
   }
 
   private void beginList() {
@@ -110,7 +110,7 @@ public final class GoSyntax {
       return;
     }
     at--;
-    valueDue = true;
+    expectsValue = true;
   }
 
   private void afterMember() {
@@ -126,7 +126,7 @@ public final class GoSyntax {
 
   private void afterItem() {
     switch (next("after array element")) {
-      case ',' -> valueDue = true;
+      case ',' -> expectsValue = true;
       case ']' -> levels--;
       default -> {
         at--;
@@ -136,10 +136,10 @@ public final class GoSyntax {
   }
 
   private void string() {
-    for (var letter = read(); letter != '"'; letter = read()) {
-      if (letter == '\\') {
+    for (var c = read(); c != '"'; c = read()) {
+      if (c == '\\') {
         escape();
-      } else if (letter >= 0 && letter < ' ') {
+      } else if (c >= 0 && c < ' ') {
         at--;
         throw invalid("in string literal");
       }
@@ -147,14 +147,14 @@ public final class GoSyntax {
   }
 
   private void escape() {
-    var letter = read();
-    if (letter == 'u') {
+    var c = read();
+    if (c == 'u') {
       for (var i = 0; i < 4; i++) {
         require(Character.digit(read(), 16) >= 0, "in \\u hexadecimal character escape");
       }
       return;
     }
-    require("bfnrt\\/\"".indexOf(letter) >= 0, "in string escape code");
+    require("bfnrt\\/\"".indexOf(c) >= 0, "in string escape code");
   }
 
   private void literal(String word) {
@@ -169,11 +169,11 @@ public final class GoSyntax {
     if (digit == '0') {
       fraction();
     } else {
-      whole();
+      number();
     }
   }
 
-  private void whole() {
+  private void number() {
     digits();
     fraction();
   }
@@ -186,8 +186,8 @@ public final class GoSyntax {
     }
     if (at < text.length && (text[at] == 'e' || text[at] == 'E')) {
       at++;
-      var letter = read();
-      var digit = letter == '+' || letter == '-' ? read() : letter;
+      var c = read();
+      var digit = c == '+' || c == '-' ? read() : c;
       require(isDigit(digit), "in exponent of numeric literal");
       digits();
     }
@@ -199,8 +199,8 @@ public final class GoSyntax {
     }
   }
 
-  private void expect(char letter, String where) {
-    if (next(where) != letter) {
+  private void expect(char c, String where) {
+    if (next(where) != c) {
       at--;
       throw invalid(where);
     }
@@ -232,8 +232,8 @@ public final class GoSyntax {
   }
 
   /** Fails at the byte that was just read, unless the condition holds. */
-  private void require(boolean right, String where) {
-    if (!right) {
+  private void require(boolean condition, String where) {
+    if (!condition) {
       at--;
       throw invalid(where);
     }
@@ -243,7 +243,7 @@ public final class GoSyntax {
     return new Unreadable("invalid character " + GoText.character(text[at]) + " " + where);
   }
 
-  private static boolean isDigit(int letter) {
-    return letter >= '0' && letter <= '9';
+  private static boolean isDigit(int c) {
+    return c >= '0' && c <= '9';
   }
 }

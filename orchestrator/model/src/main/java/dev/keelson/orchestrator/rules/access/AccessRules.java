@@ -26,16 +26,17 @@ public final class AccessRules {
   public static final KindRules<?> CLUSTER_ROLE = KindRules.of(ClusterRoleField::of, Roles::clusterRole)
       .named(NameRule.RBAC).with(PREFIX_RECHECKED);
   public static final KindRules<?> ROLE_BINDING = KindRules.of(RoleBindingField::of, Roles::binding,
-      (binding, old) -> Roles.sameRole(binding.roleRef(), old.roleRef())).named(NameRule.RBAC).with(PREFIX_RECHECKED);
-  public static final KindRules<?> CLUSTER_ROLE_BINDING = KindRules.of(ClusterRoleBindingField::of,
-      Roles::clusterBinding, (binding, old) -> Roles.sameRole(binding.roleRef(), old.roleRef())).named(NameRule.RBAC)
+      (binding, old) -> Roles.checkRoleUnchanged(binding.roleRef(), old.roleRef())).named(NameRule.RBAC)
       .with(PREFIX_RECHECKED);
+  public static final KindRules<?> CLUSTER_ROLE_BINDING = KindRules.of(ClusterRoleBindingField::of,
+      Roles::clusterBinding, (binding, old) -> Roles.checkRoleUnchanged(binding.roleRef(), old.roleRef()))
+      .named(NameRule.RBAC).with(PREFIX_RECHECKED);
   public static final KindRules<?> CERTIFICATE_SIGNING_REQUEST =
-      KindRules.of(CertificateSigningRequestField::of, SigningRequests::check, SigningRequests::changed)
-          .status(SigningRequests::statusChanged).named(NameRule.PATH_SEGMENT).with(NAME_CHECKED_LAST);
+      KindRules.of(CertificateSigningRequestField::of, SigningRequests::check, SigningRequests::validateUpdate)
+          .status(SigningRequests::validateStatus).named(NameRule.PATH_SEGMENT).with(NAME_CHECKED_LAST);
   /** The rules of a CertificateSigningRequest's {@code approval} subresource. */
   public static final KindRules<?> APPROVAL = KindRules.of(CertificateSigningRequestField::of, _ -> {})
-      .status(SigningRequests::decided);
+      .status(SigningRequests::validateApproval);
   /** Also applies to validating webhooks, whose fields are a subset. */
   public static final KindRules<?> WEBHOOKS = KindRules.of(MutatingWebhookConfigurationField::of, Webhooks::check)
       .with(PREFIX_RECHECKED);
@@ -47,13 +48,13 @@ public final class AccessRules {
       KindRules.of(MutatingAdmissionPolicyField::of, MutatingPolicies::policy);
   public static final KindRules<?> MUTATING_POLICY_BINDING =
       KindRules.of(MutatingAdmissionPolicyBindingField::of, MutatingPolicies::binding);
-  public static final KindRules<?> API_SERVICE = KindRules.of(APIServiceField::of, Extensions::service);
-  public static final KindRules<?> CUSTOM_RESOURCE_DEFINITION = Definitions.RULES;
-  public static final KindRules<?> FLOW_SCHEMA = KindRules.of(FlowSchemaField::of, Fairness::flow)
-      .status(Fairness::statusChanged).with(PREFIX_RECHECKED);
+  public static final KindRules<?> API_SERVICE = KindRules.of(APIServiceField::of, ApiServices::service);
+  public static final KindRules<?> CUSTOM_RESOURCE_DEFINITION = CrdValidation.RULES;
+  public static final KindRules<?> FLOW_SCHEMA = KindRules.of(FlowSchemaField::of, FlowControl::flowSchema)
+      .status(FlowControl::validateStatus).with(PREFIX_RECHECKED);
   public static final KindRules<?> PRIORITY_LEVEL_CONFIGURATION =
-      KindRules.of(PriorityLevelConfigurationField::of, Fairness::level)
-          .status(Fairness::statusChanged).with(PREFIX_RECHECKED);
+      KindRules.of(PriorityLevelConfigurationField::of, FlowControl::priorityLevel)
+          .status(FlowControl::validateStatus).with(PREFIX_RECHECKED);
 
   private AccessRules() {}
 }

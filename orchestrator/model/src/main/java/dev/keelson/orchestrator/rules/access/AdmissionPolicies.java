@@ -68,10 +68,10 @@ final class AdmissionPolicies {
     var version = parts[parts.length - 1];
     if (parts.length > 2) {
       apiVersion.invalid("unexpected GroupVersion string: " + apiVersion.text());
-    } else if (!apiVersion.blank() && !Names.oldLabel(version).isEmpty()) {
-      apiVersion.invalid(version, String.join(",", Names.oldLabel(version)));
+    } else if (!apiVersion.blank() && !Names.dns1035LabelErrors(version).isEmpty()) {
+      apiVersion.invalid(version, String.join(",", Names.dns1035LabelErrors(version)));
     }
-    var problems = Names.oldLabel(kind.text().toLowerCase(Locale.ROOT));
+    var problems = Names.dns1035LabelErrors(kind.text().toLowerCase(Locale.ROOT));
     if (!kind.blank() && !problems.isEmpty()) {
       kind.invalid("may have mixed case, but should otherwise match: " + String.join(",", problems));
     }
@@ -119,7 +119,7 @@ final class AdmissionPolicies {
     Webhooks.rule(RuleWithOperationsField.of(rule));
     var seen = new HashSet<String>();
     for (var name : rule.legacyRules() ? List.<FieldValue>of() : rule.resourceNames().items()) {
-      name.invalid(Names.pathSegment(name.text()));
+      name.invalid(Names.pathSegmentErrors(name.text()));
       if (!seen.add(name.text())) {
         name.duplicate();
       }
@@ -135,7 +135,7 @@ final class AdmissionPolicies {
       List.of(name, selector).forEach(each -> each.forbidden("name and selector are mutually exclusive"));
     }
     if (!name.legacyRules() && !name.blank()) {
-      name.invalid(Names.pathSegment(name.text()));
+      name.invalid(Names.pathSegmentErrors(name.text()));
     }
     LabelSelectors.check(selector);
     Values.oneOf(reference.parameterNotFoundAction(), List.of("Deny", "Allow"));

@@ -15,7 +15,7 @@ public final class Conversions {
     var strategy = conversion.strategy();
     var client = client(conversion);
     var versions = conversion.webhook().conversionReviewVersions()
-        .shownAs(conversion.misspelled("conversionReviewVersions"));
+        .shownAs(conversion.pseudoField("conversionReviewVersions"));
     Values.oneOf(strategy, Set.of("None", "Webhook"));
     if (!strategy.is("Webhook")) {
       var unused = "should not be set when strategy is not set to Webhook";
@@ -38,7 +38,7 @@ public final class Conversions {
   /** Returns the client config, which has the same fields as an admission webhook's. */
   private static WebhookClientConfigField client(CustomResourceConversionField conversion) {
     return WebhookClientConfigField.of(
-        conversion.misspelled("webhookClientConfig").with(conversion.webhook().clientConfig().node()));
+        conversion.pseudoField("webhookClientConfig").with(conversion.webhook().clientConfig().node()));
   }
 
   /** Rejects replacing a valid CA bundle with a placeholder, which manifests often have for a controller to fill. */

@@ -67,13 +67,13 @@ final class FlowRules {
 
   private static void resources(ResourcePolicyRuleField rule) {
     verbs(rule.verbs());
-    hasEntries(rule.apiGroups(), "resource rules must supply at least one api group", "api groups");
-    hasEntries(rule.resources(), "resource rules must supply at least one resource", "resources");
+    checkEntries(rule.apiGroups(), "resource rules must supply at least one api group", "api groups");
+    checkEntries(rule.resources(), "resource rules must supply at least one resource", "resources");
     var namespaces = rule.namespaces();
     boolean cluster = rule.clusterScope().flag();
-    if ((!cluster || !namespaces.blank()) && hasEntries(namespaces,
+    if ((!cluster || !namespaces.blank()) && checkEntries(namespaces,
         "resource rules that are not cluster scoped must supply at least one namespace", "namespaces")) {
-      namespaces.forEach(name -> Names.label(name.text())
+      namespaces.forEach(name -> Names.labelErrors(name.text())
           .forEach(problem -> name.invalid("each member of this list must be '*' or a DNS-1123 label; " + problem)));
     }
   }
@@ -81,7 +81,7 @@ final class FlowRules {
   private static void paths(NonResourcePolicyRuleField rule) {
     verbs(rule.verbs());
     var paths = rule.nonResourceURLs();
-    if (hasEntries(paths, "nonResourceURLs must contain at least one value", "non-resource URLs")) {
+    if (checkEntries(paths, "nonResourceURLs must contain at least one value", "non-resource URLs")) {
       paths.forEach(FlowRules::path);
     }
   }
@@ -103,14 +103,14 @@ final class FlowRules {
   }
 
   private static void verbs(FieldValue verbs) {
-    if (hasEntries(verbs, "verbs must contain at least one value", "verbs")
+    if (checkEntries(verbs, "verbs must contain at least one value", "verbs")
         && !VERBS.containsAll(Values.texts(verbs))) {
       verbs.unsupported(verbs.node(), VERBS);
     }
   }
 
   /** Checks that a list is not empty and that a wildcard is alone. Returns whether it has entries and no wildcard. */
-  private static boolean hasEntries(FieldValue list, String ifEmpty, String others) {
+  private static boolean checkEntries(FieldValue list, String ifEmpty, String others) {
     boolean wildcard = Values.texts(list).contains("*");
     if (list.blank()) {
       list.required(ifEmpty);

@@ -81,7 +81,7 @@ final class Roles {
     if (role.name().blank()) {
       role.name().required("");
     } else {
-      role.name().invalid(Names.pathSegment(role.name().text()));
+      role.name().invalid(Names.pathSegmentErrors(role.name().text()));
     }
   }
 
@@ -104,7 +104,7 @@ final class Roles {
     }
   }
 
-  static void sameRole(RoleRefField role, RoleRefField old) {
+  static void checkRoleUnchanged(RoleRefField role, RoleRefField old) {
     if (!SemanticEquality.same(role.node(), old.node())) {
       role.invalid("cannot change roleRef");
     }

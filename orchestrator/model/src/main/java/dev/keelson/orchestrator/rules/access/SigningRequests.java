@@ -69,21 +69,21 @@ final class SigningRequests {
       name.invalid("must be a fully qualified domain and path of the form 'example.com/signer-name'");
       return;
     }
-    (parts[0].contains(".") ? Names.subdomain(parts[0]) : Names.label(parts[0]))
+    (parts[0].contains(".") ? Names.subdomainErrors(parts[0]) : Names.labelErrors(parts[0]))
         .forEach(problem -> name.invalid(parts[0], "validating label \"" + parts[0] + "\": " + problem));
     if (!parts[0].contains(".")) {
       name.invalid(parts[0], "should be a domain with at least two segments separated by dots");
     }
-    Names.subdomain(parts[1]).forEach(problem -> name.invalid(parts[1], "validating label \"" + parts[1] + "\": "
+    Names.subdomainErrors(parts[1]).forEach(problem -> name.invalid(parts[1], "validating label \"" + parts[1] + "\": "
         + problem));
   }
 
-  static void changed(CertificateSigningRequestField request, CertificateSigningRequestField old) {
+  static void validateUpdate(CertificateSigningRequestField request, CertificateSigningRequestField old) {
     Values.unchanged(request.spec(), old.spec());
   }
 
   /** Checks that a request is not both approved and denied, and that no decision is removed. */
-  static void decided(CertificateSigningRequestField request, CertificateSigningRequestField old) {
+  static void validateApproval(CertificateSigningRequestField request, CertificateSigningRequestField old) {
     var conditions = request.status().conditions();
     for (var type : List.of("Approved", "Denied", "Failed")) {
       if (ofType(type, conditions).isEmpty() && !ofType(type, old.status().conditions()).isEmpty()) {
@@ -110,7 +110,7 @@ final class SigningRequests {
     }
   }
 
-  static void statusChanged(CertificateSigningRequestField request, CertificateSigningRequestField old) {
+  static void validateStatus(CertificateSigningRequestField request, CertificateSigningRequestField old) {
     if (!old.status().certificate().blank()) {
       Values.unchanged(request.status().certificate(), old.status().certificate());
     }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Validates admission webhooks. */
 final class Webhooks {
-  private static final int SECONDS_MAX = 30;
+  private static final int TIMEOUT_SECONDS_MAX = 30;
   private static final Set<String> OPERATIONS = Set.of("*", "CONNECT", "CREATE", "DELETE", "UPDATE");
 
   private Webhooks() {}
@@ -53,7 +53,7 @@ final class Webhooks {
     Values.supportedIfPresent(webhook.matchPolicy(), Set.of("Equivalent", "Exact"));
     Values.supportedIfPresent(webhook.reinvocationPolicy(), Set.of("IfNeeded", "Never"));
     var seconds = webhook.timeoutSeconds();
-    if (seconds.present() && (seconds.number() < 1 || seconds.number() > SECONDS_MAX)) {
+    if (seconds.present() && (seconds.number() < 1 || seconds.number() > TIMEOUT_SECONDS_MAX)) {
       seconds.invalid("the timeout value must be between 1 and 30 seconds");
     }
     LabelSelectors.check(webhook.namespaceSelector());
@@ -66,7 +66,7 @@ final class Webhooks {
     var seen = new HashSet<String>();
     for (var version : versions) {
       if (seen.add(version.text())) {
-        version.invalid(Names.oldLabel(version.text()));
+        version.invalid(Names.dns1035LabelErrors(version.text()));
       } else {
         version.invalid("duplicate version");
       }
@@ -97,9 +97,9 @@ final class Webhooks {
   private static void name(FieldValue name) {
     if (name.blank()) {
       name.required("");
-    } else if (!Names.subdomain(name.text()).isEmpty()) {
-      name.invalid(String.join(",", Names.subdomain(name.text())));
-    } else if (name.text().chars().filter(letter -> letter == '.').count() < 2) {
+    } else if (!Names.subdomainErrors(name.text()).isEmpty()) {
+      name.invalid(String.join(",", Names.subdomainErrors(name.text())));
+    } else if (name.text().chars().filter(c -> c == '.').count() < 2) {
       name.invalid("should be a domain with at least three segments separated by dots");
     }
   }
@@ -183,8 +183,8 @@ final class Webhooks {
       if (uri.getQuery() != null) {
         address.invalid(uri.getQuery(), "query parameters are not permitted in the URL");
       }
-    } catch (URISyntaxException wrong) {
-      address.invalid("url must be a valid URL: " + wrong.getReason() + "; desired format: https://host[/path]");
+    } catch (URISyntaxException malformed) {
+      address.invalid("url must be a valid URL: " + malformed.getReason() + "; desired format: https://host[/path]");
     }
   }
 
@@ -206,7 +206,7 @@ final class Webhooks {
       if (segments[i].isEmpty()) {
         path.invalid(segment + " may not be empty");
       } else {
-        Names.subdomain(segments[i]).forEach(problem -> path.invalid(segment + ": " + problem));
+        Names.subdomainErrors(segments[i]).forEach(problem -> path.invalid(segment + ": " + problem));
       }
     }
   }

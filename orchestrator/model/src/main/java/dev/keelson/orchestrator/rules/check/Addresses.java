@@ -7,11 +7,11 @@ public final class Addresses {
   private Addresses() {}
 
   public static void ip(FieldValue address) {
-    address.invalid(IpSyntax.address(address.text()));
+    address.invalid(IpSyntax.addressErrors(address.text()));
   }
 
   public static void network(FieldValue network) {
-    network.invalid(IpSyntax.network(network.text()));
+    network.invalid(IpSyntax.cidrErrors(network.text()));
   }
 
   /** Rejects unspecified, loopback and link-local addresses, which other machines cannot reach. */

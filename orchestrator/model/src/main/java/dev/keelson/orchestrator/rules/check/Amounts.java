@@ -9,12 +9,12 @@ import java.util.Set;
 
 /** Checks resource quantities and the names of resources. */
 public final class Amounts {
-  private static final Set<String> OF_CONTAINERS = Set.of("cpu", "memory", "ephemeral-storage");
+  private static final Set<String> CONTAINER_RESOURCES = Set.of("cpu", "memory", "ephemeral-storage");
   private static final Set<String> STANDARD = Set.of("cpu", "memory", "ephemeral-storage", "storage", "requests.cpu",
       "requests.memory", "requests.ephemeral-storage", "limits.cpu", "limits.memory", "limits.ephemeral-storage",
       "pods", "resourcequotas", "services", "replicationcontrollers", "secrets", "configmaps",
       "persistentvolumeclaims", "services.nodeports", "services.loadbalancers", "requests.storage");
-  private static final Set<String> QUOTA_ONLY = Set.of("cpu", "memory", "ephemeral-storage", "requests.cpu",
+  private static final Set<String> QUOTA_RESOURCES = Set.of("cpu", "memory", "ephemeral-storage", "requests.cpu",
       "requests.memory", "requests.storage", "requests.ephemeral-storage", "limits.cpu", "limits.memory",
       "limits.ephemeral-storage", "pods", "resourcequotas", "services", "replicationcontrollers", "secrets",
       "configmaps", "persistentvolumeclaims", "services.nodeports", "services.loadbalancers");
@@ -52,7 +52,7 @@ public final class Amounts {
     if (quantity.get().amount().signum() < 0) {
       amount.invalid(amount.text(), "must be greater than or equal to 0");
     }
-    if (isWhole(resource) && quantity.get().amount().remainder(BigDecimal.ONE).signum() != 0) {
+    if (isIntegral(resource) && quantity.get().amount().remainder(BigDecimal.ONE).signum() != 0) {
       amount.invalid(amount.text(), "must be an integer");
     }
   }
@@ -63,14 +63,14 @@ public final class Amounts {
     }
   }
 
-  private static boolean isWhole(String resource) {
+  private static boolean isIntegral(String resource) {
     return COUNTED.contains(resource) || isExtended(resource);
   }
 
   /** Checks a container's resource name, such as {@code cpu}, {@code hugepages-2Mi} or {@code example.com/gpu}. */
   public static void containerResource(String name, FieldValue place) {
     resource(name, place);
-    if (!name.contains("/") && !OF_CONTAINERS.contains(name) && !isHugePages(name)) {
+    if (!name.contains("/") && !CONTAINER_RESOURCES.contains(name) && !isHugePages(name)) {
       place.invalid(name, "must be a standard resource for containers");
     } else if (name.contains("/") && !isNative(name) && !isExtended(name)) {
       place.invalid(name, "doesn't follow extended resource name standard");
@@ -79,7 +79,7 @@ public final class Amounts {
 
   /** Checks the rules for all resource names. */
   public static void resource(String name, FieldValue place) {
-    var problems = Labels.key(name);
+    var problems = Labels.keyErrors(name);
     problems.forEach(problem -> place.invalid(name, problem));
     if (problems.isEmpty() && !name.contains("/") && !STANDARD.contains(name) && !isHugePages(name)
         && !name.startsWith("requests.hugepages-")) {
@@ -90,15 +90,15 @@ public final class Amounts {
   /** Checks a quota's resource name, which may be an object count such as {@code count/jobs.batch}. */
   public static void quotaResource(String name, FieldValue place) {
     resource(name, place);
-    if (!name.contains("/") && !isStandardOfQuotas(name) && !isHugePages(name)
+    if (!name.contains("/") && !isStandardQuotaName(name) && !isHugePages(name)
         && !name.startsWith("requests.hugepages-")) {
       place.invalid(name, "must be a standard resource for quota");
     }
   }
 
   /** Whether this is a standard quota resource, unlike {@code count/jobs.batch}. */
-  public static boolean isStandardOfQuotas(String name) {
-    return QUOTA_ONLY.contains(name);
+  public static boolean isStandardQuotaName(String name) {
+    return QUOTA_RESOURCES.contains(name);
   }
 
   public static boolean isHugePages(String name) {
@@ -115,6 +115,6 @@ public final class Amounts {
   }
 
   public static boolean isExtended(String name) {
-    return !isNative(name) && !name.startsWith("requests.") && Labels.key("requests." + name).isEmpty();
+    return !isNative(name) && !name.startsWith("requests.") && Labels.keyErrors("requests." + name).isEmpty();
   }
 }

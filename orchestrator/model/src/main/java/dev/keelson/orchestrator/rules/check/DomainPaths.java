@@ -4,7 +4,7 @@ import dev.keelson.orchestrator.value.Names;
 
 /** Checks names of the form {@code acme.io/foo}. */
 public final class DomainPaths {
-  private static final String PATH_LETTERS = "/-._~%!$&'()*+,;=:";
+  private static final String PATH_CHARS = "/-._~%!$&'()*+,;=:";
 
   private DomainPaths() {}
 
@@ -16,10 +16,10 @@ public final class DomainPaths {
       name.invalid("must be a domain-prefixed path (such as \"acme.io/foo\")");
     } else {
       var host = name.text().substring(0, slash);
-      Names.subdomain(host).forEach(problem -> name.invalid(host, problem));
+      Names.subdomainErrors(host).forEach(problem -> name.invalid(host, problem));
       var path = name.text().substring(slash + 1);
-      if (!path.chars().allMatch(letter -> (letter < 128 && Character.isLetterOrDigit(letter))
-          || PATH_LETTERS.indexOf(letter) >= 0)) {
+      if (!path.chars().allMatch(c -> (c < 128 && Character.isLetterOrDigit(c))
+          || PATH_CHARS.indexOf(c) >= 0)) {
         name.invalid(path, "Invalid path (regex used for validation is '[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+')");
       }
     }

@@ -15,6 +15,6 @@ public final class DriverNames {
     if (!name.legacyRules() && name.text().length() > LENGTH_MAX) {
       name.tooLong(LENGTH_MAX);
     }
-    name.invalid(Names.subdomain(name.text().toLowerCase(Locale.ROOT)));
+    name.invalid(Names.subdomainErrors(name.text().toLowerCase(Locale.ROOT)));
   }
 }

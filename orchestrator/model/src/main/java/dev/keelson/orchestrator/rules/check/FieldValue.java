@@ -107,7 +107,7 @@ public class FieldValue {
   }
 
   /** Returns a field that is not in the schema here, but under whose path Kubernetes reports errors. */
-  public FieldValue misspelled(String name) {
+  public FieldValue pseudoField(String name) {
     return at(name);
   }
 
@@ -249,7 +249,7 @@ public class FieldValue {
   }
 
   /** Reports an error without showing the value. */
-  public void invalidWhole(String detail) {
+  public void invalidWithoutValue(String detail) {
     add(() -> FieldError.invalid(path(), detail));
   }
 
@@ -319,12 +319,12 @@ public class FieldValue {
 
   private void add(Supplier<FieldError> error) {
     if (errors.size() < FieldError.REPORTED_MAX) {
-      errors.add(worded(error.get()));
+      errors.add(withReleaseWording(error.get()));
     }
   }
 
   /** Restores the wording "qualified name" for releases before 1.35, which replaced it with "label key". */
-  private FieldError worded(FieldError error) {
+  private FieldError withReleaseWording(FieldError error) {
     return release.atLeast(Release.V1_35) ? error
         : new FieldError(error.path(), error.reason(), error.body().replace("a valid label key ", "a qualified name "));
   }

@@ -36,8 +36,8 @@ public record KindRules<F extends FieldValue>(Function<FieldValue, F> cursor, Na
   }
 
   /** Replaces the whole update validation, including the repetition of {@code check}. */
-  public KindRules<F> changing(Change<F> whole) {
-    return new KindRules<>(cursor, names, check, whole, status, metadata);
+  public KindRules<F> withUpdateCheck(Change<F> replacement) {
+    return new KindRules<>(cursor, names, check, replacement, status, metadata);
   }
 
   public KindRules<F> status(Change<F> rule) {

@@ -6,33 +6,33 @@ import dev.keelson.orchestrator.value.Identifiers;
 public final class PercentOrCount {
   private PercentOrCount() {}
 
-  public static void check(FieldValue part) {
-    if (part.node().isTextual()) {
-      part.invalid(Identifiers.percentage(part.text()));
+  public static void check(FieldValue value) {
+    if (value.node().isTextual()) {
+      value.invalid(Identifiers.percentageErrors(value.text()));
     } else {
-      Values.notNegative(part);
+      Values.notNegative(value);
     }
   }
 
-  public static boolean isZero(FieldValue part) {
-    if (part.node().isTextual() && percent(part) >= 0) {
-      return percent(part) == 0;
+  public static boolean isZero(FieldValue value) {
+    if (value.node().isTextual() && percent(value) >= 0) {
+      return percent(value) == 0;
     }
-    return part.number() == 0;
+    return value.number() == 0;
   }
 
-  public static void notOverAll(FieldValue part) {
-    if (part.node().isTextual() && percent(part) > 100) {
-      part.invalid("must not be greater than 100%");
+  public static void atMost100Percent(FieldValue value) {
+    if (value.node().isTextual() && percent(value) > 100) {
+      value.invalid("must not be greater than 100%");
     }
   }
 
   /** Returns -1 if it is not a percentage. */
-  private static long percent(FieldValue part) {
-    if (!Identifiers.percentage(part.text()).isEmpty()) {
+  private static long percent(FieldValue value) {
+    if (!Identifiers.percentageErrors(value.text()).isEmpty()) {
       return -1;
     }
-    var digits = part.text().substring(0, part.text().length() - 1);
+    var digits = value.text().substring(0, value.text().length() - 1);
     return digits.length() > 9 ? Long.MAX_VALUE : Long.parseLong(digits);
   }
 }

@@ -53,7 +53,7 @@ public final class Values {
     }
   }
 
-  public static void accountId(FieldValue number) {
+  public static void userOrGroupId(FieldValue number) {
     if (number.present()) {
       between(number, 0, Integer.MAX_VALUE);
     }
@@ -102,23 +102,23 @@ public final class Values {
   }
 
   public static void label(FieldValue name) {
-    name.invalid(Names.label(name.text()));
+    name.invalid(Names.labelErrors(name.text()));
   }
 
   public static void subdomain(FieldValue name) {
-    name.invalid(Names.subdomain(name.text()));
+    name.invalid(Names.subdomainErrors(name.text()));
   }
 
   public static void qualifiedName(FieldValue name) {
-    name.invalid(Labels.key(name.text()));
+    name.invalid(Labels.keyErrors(name.text()));
   }
 
   /** Checks the keys and values of a map of labels; errors are reported for the map. */
   public static void labels(FieldValue labels) {
     for (var key : labels.keys()) {
-      Labels.key(key).forEach(problem -> labels.invalid(key, problem));
+      Labels.keyErrors(key).forEach(problem -> labels.invalid(key, problem));
       var value = labels.key(key).text();
-      Labels.value(value).forEach(problem -> labels.invalid(value, problem));
+      Labels.valueErrors(value).forEach(problem -> labels.invalid(value, problem));
     }
   }
 

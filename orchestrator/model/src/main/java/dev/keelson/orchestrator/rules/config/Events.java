@@ -20,12 +20,13 @@ final class Events {
 
   /** Events about objects without a namespace belong in default, and those with an eventTime also in kube-system. */
   private static void check(EventField event, FieldValue controller) {
-    var space = event.metadata().namespace().text();
-    var about = event.involvedObject().namespace();
+    var namespace = event.metadata().namespace().text();
+    var objectNamespace = event.involvedObject().namespace();
     boolean timed = event.eventTime().present();
-    boolean clusterWide = space.isEmpty() || space.equals("default") || (timed && space.equals("kube-system"));
-    if (about.blank() ? !clusterWide : !timed && !about.is(space)) {
-      about.invalid("does not match event.namespace");
+    boolean clusterWide = namespace.isEmpty() || namespace.equals("default")
+        || (timed && namespace.equals("kube-system"));
+    if (objectNamespace.blank() ? !clusterWide : !timed && !objectNamespace.is(namespace)) {
+      objectNamespace.invalid("does not match event.namespace");
     }
     if (timed) {
       Values.requiredText(controller);
@@ -38,7 +39,7 @@ final class Events {
     }
   }
 
-  static void checkNew(EventField event) {
+  static void validateEventsApi(EventField event) {
     check(event, reportingController(event));
     series(event.series());
     if (!event.eventTime().present()) {
@@ -57,7 +58,7 @@ final class Events {
 
   /** Returns {@code reportingComponent} under its events.k8s.io name, which errors use for this field only. */
   private static FieldValue reportingController(EventField event) {
-    return event.misspelled("reportingController").with(event.reportingComponent().node());
+    return event.pseudoField("reportingController").with(event.reportingComponent().node());
   }
 
   private static void series(EventSeriesField series) {
@@ -75,7 +76,7 @@ final class Events {
     }
   }
 
-  static void newChanged(EventField event, EventField old) {
+  static void validateEventsApiUpdate(EventField event, EventField old) {
     check(event, reportingController(event));
     series(event.series());
     Values.unchangedFields(old, event.involvedObject(), event.reason(), event.message(), event.source(),

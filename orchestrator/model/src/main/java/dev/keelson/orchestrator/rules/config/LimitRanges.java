@@ -40,7 +40,7 @@ final class LimitRanges {
   }
 
   private static void type(FieldValue type) {
-    var problems = Labels.key(type.text());
+    var problems = Labels.keyErrors(type.text());
     type.invalid(problems);
     if (problems.isEmpty() && !type.text().contains("/") && !TYPES.contains(type.text())) {
       type.invalid("must be a standard limit type or fully qualified");
@@ -48,7 +48,7 @@ final class LimitRanges {
   }
 
   private static void names(LimitRangeItemField limit) {
-    var ofPods = Set.of("Pod", "Container").contains(limit.type().text());
+    var isPodOrContainer = Set.of("Pod", "Container").contains(limit.type().text());
     for (var list : amounts(limit)) {
       if (limit.type().is("Pod") && list.fieldName().startsWith("default")) {
         if (!list.blank()) {
@@ -57,7 +57,7 @@ final class LimitRanges {
         continue;
       }
       for (var name : list.keys()) {
-        if (ofPods) {
+        if (isPodOrContainer) {
           Amounts.containerResource(name, list.key(name));
         } else {
           Amounts.resource(name, list.key(name));
@@ -66,7 +66,7 @@ final class LimitRanges {
     }
     if (limit.type().is("PersistentVolumeClaim") && !limit.min().key("storage").present()
         && !limit.max().key("storage").present()) {
-      limit.misspelled("limits")
+      limit.pseudoField("limits")
           .required("either minimum or maximum storage value is required, but neither was provided");
     }
   }
@@ -76,25 +76,25 @@ final class LimitRanges {
     var max = limit.max().key(name);
     // For a pod, defaults are refused whatever their values.
     var defaults = limit.type().is("Pod") ? limit.with(MissingNode.getInstance()) : limit;
-    var initial = defaults.defaultValue().key(name);
+    var defaultLimit = defaults.defaultValue().key(name);
     var request = defaults.defaultRequest().key(name);
-    wrongWhenMore(min, max, min, "min value", "max value");
-    wrongWhenMore(min, request, request, "min value", "default request value");
-    wrongWhenMore(request, max, request, "default request value", "max value");
-    wrongWhenMore(request, initial, request, "default request value", "default limit value");
-    wrongWhenMore(min, initial, min.shownAs(initial), "min value", "default value");
-    wrongWhenMore(initial, max, max.shownAs(initial), "default value", "max value");
+    checkNotGreater(min, max, min, "min value", "max value");
+    checkNotGreater(min, request, request, "min value", "default request value");
+    checkNotGreater(request, max, request, "default request value", "max value");
+    checkNotGreater(request, defaultLimit, request, "default request value", "default limit value");
+    checkNotGreater(min, defaultLimit, min.shownAs(defaultLimit), "min value", "default value");
+    checkNotGreater(defaultLimit, max, max.shownAs(defaultLimit), "default value", "max value");
     var ratio = limit.maxLimitRequestRatio().key(name);
     Amounts.of(ratio).filter(amount -> amount.amount().compareTo(BigDecimal.ONE) < 0)
         .ifPresent(amount -> ratio.invalid("ratio " + ratio.text() + " is less than 1"));
     if (!limit.legacyRules() && Stream.of(min, max, ratio).allMatch(FieldValue::present)) {
-      double widest = thousandths(max) / thousandths(min);
-      if (thousandths(ratio) / 1000 > widest) {
-        ratio.invalid(String.format(Locale.ROOT, "ratio %s is greater than max/min = %f", ratio.text(), widest));
+      double ratioMax = thousandths(max) / thousandths(min);
+      if (thousandths(ratio) / 1000 > ratioMax) {
+        ratio.invalid(String.format(Locale.ROOT, "ratio %s is greater than max/min = %f", ratio.text(), ratioMax));
       }
     }
-    if (!Amounts.mayBeOvercommitted(name) && Amounts.compare(initial, request) != 0) {
-      request.invalid("default value " + initial.text() + " must equal to defaultRequest value " + request.text()
+    if (!Amounts.mayBeOvercommitted(name) && Amounts.compare(defaultLimit, request) != 0) {
+      request.invalid("default value " + defaultLimit.text() + " must equal to defaultRequest value " + request.text()
           + " in " + name);
     }
   }
@@ -104,7 +104,7 @@ final class LimitRanges {
     return Amounts.of(amount).map(quantity -> quantity.amount().movePointRight(3).doubleValue()).orElse(0.0);
   }
 
-  private static void wrongWhenMore(FieldValue less, FieldValue more, FieldValue blamed, String lessName,
+  private static void checkNotGreater(FieldValue less, FieldValue more, FieldValue blamed, String lessName,
       String moreName) {
     if (Amounts.compare(less, more) > 0) {
       blamed.invalid(lessName + " " + less.text() + " is greater than " + moreName + " " + more.text());

@@ -6,7 +6,7 @@ import java.util.Set;
 
 /** Validates namespaces and the finalizers in their spec. */
 final class Namespaces {
-  private static final Set<String> LONE_FINALIZERS = Set.of("kubernetes", "orphan", "foregroundDeletion");
+  private static final Set<String> STANDARD_FINALIZERS = Set.of("kubernetes", "orphan", "foregroundDeletion");
 
   private Namespaces() {}
 
@@ -14,15 +14,15 @@ final class Namespaces {
     var finalizers = namespace.spec().finalizers();
     for (var item : finalizers) {
       var name = item.text();
-      Labels.key(name).forEach(problem -> finalizers.invalid(name, problem));
-      if (!name.contains("/") && !LONE_FINALIZERS.contains(name)) {
+      Labels.keyErrors(name).forEach(problem -> finalizers.invalid(name, problem));
+      if (!name.contains("/") && !STANDARD_FINALIZERS.contains(name)) {
         finalizers.invalid(name, "name is neither a standard finalizer name nor is it fully qualified");
       }
     }
   }
 
-  static void statusChanged(NamespaceField namespace, NamespaceField old) {
-    var phase = namespace.status().misspelled("Phase").with(namespace.status().phase().node());
+  static void validateStatus(NamespaceField namespace, NamespaceField old) {
+    var phase = namespace.status().pseudoField("Phase").with(namespace.status().phase().node());
     if (namespace.metadata().deletionTimestamp().present()) {
       if (!phase.is("Terminating")) {
         phase.invalid("may only be 'Terminating' if `deletionTimestamp` is not empty");

@@ -21,17 +21,17 @@ final class Nodes {
   private Nodes() {}
 
   /** Also checks the swap capacity, which Kubernetes does only on creation. */
-  static void created(NodeField node) {
+  static void validateCreate(NodeField node) {
     check(node);
     var swap = node.status().nodeInfo().swap().capacity();
     if (!node.legacyRules() && swap.present()) {
-      Values.positive(swap.shownAs(node.metadata().misspelled("nodeSwapStatus").misspelled("capacity")));
+      Values.positive(swap.shownAs(node.metadata().pseudoField("nodeSwapStatus").pseudoField("capacity")));
     }
   }
 
   static void check(NodeField node) {
     // Kubernetes reports errors of taints under metadata.
-    taints(node.spec().taints().shownAs(node.metadata().misspelled("taints")));
+    taints(node.spec().taints().shownAs(node.metadata().pseudoField("taints")));
     for (var amounts : List.of(node.status().capacity(), node.status().allocatable())) {
       amounts.keys().forEach(name -> Amounts.amount(name, amounts.dottedKey(name)));
     }
@@ -56,9 +56,9 @@ final class Nodes {
     var seen = new HashSet<String>();
     for (var taint : taints) {
       Values.qualifiedName(taint.key());
-      var wrong = Labels.value(taint.value().text());
-      if (!wrong.isEmpty()) {
-        taint.value().invalid(String.join(";", wrong));
+      var problems = Labels.valueErrors(taint.value().text());
+      if (!problems.isEmpty()) {
+        taint.value().invalid(String.join(";", problems));
       }
       Values.oneOf(taint.effect(), EFFECTS);
       if (!seen.add(taint.key().text() + " " + taint.effect().text())) {
@@ -67,7 +67,7 @@ final class Nodes {
     }
   }
 
-  static void changed(NodeField node, NodeField old) {
+  static void validateUpdate(NodeField node, NodeField old) {
     check(node);
     var spec = node.spec();
     var before = old.spec();

@@ -14,14 +14,14 @@ import java.util.function.Predicate;
 final class Quotas {
   private static final Set<String> SCOPES = Set.of("Terminating", "NotTerminating", "BestEffort", "NotBestEffort",
       "PriorityClass", "CrossNamespacePodAffinity", "VolumeAttributesClass");
-  private static final Set<String> OF_ANY_VALUE = Set.of("PriorityClass", "VolumeAttributesClass");
+  private static final Set<String> VALUED_SCOPES = Set.of("PriorityClass", "VolumeAttributesClass");
   private static final List<List<String>> OPPOSITES =
       List.of(List.of("BestEffort", "NotBestEffort"), List.of("Terminating", "NotTerminating"));
 
-  private static final Set<String> OF_PODS = Set.of("pods");
-  private static final Set<String> OF_WORKING_PODS = Set.of("pods", "cpu", "memory", "requests.cpu", "requests.memory",
+  private static final Set<String> POD_COUNT = Set.of("pods");
+  private static final Set<String> POD_RESOURCES = Set.of("pods", "cpu", "memory", "requests.cpu", "requests.memory",
       "limits.cpu", "limits.memory");
-  private static final Set<String> OF_CLAIMS = Set.of("persistentvolumeclaims", "requests.storage");
+  private static final Set<String> CLAIM_RESOURCES = Set.of("persistentvolumeclaims", "requests.storage");
 
   private Quotas() {}
 
@@ -31,13 +31,13 @@ final class Quotas {
     var scopes = spec.scopes();
     var names = Values.texts(scopes);
     names.stream().filter(name -> !SCOPES.contains(name)).forEach(name -> scopes.invalid("unsupported scope"));
-    names.forEach(name -> applied(name, spec.hard(), scopes));
-    opposites(scopes, names);
+    names.forEach(name -> checkScopeResources(name, spec.hard(), scopes));
+    checkConflicts(scopes, names);
     var expressions = spec.scopeSelector().matchExpressions();
     expressions.forEach(expression -> expression(expression, expressions));
-    expressions.forEach(expression -> applied(expression.scopeName().text(), spec.hard(),
+    expressions.forEach(expression -> checkScopeResources(expression.scopeName().text(), spec.hard(),
         expressions.with(spec.scopeSelector().node())));
-    opposites(expressions, expressions.stream().map(expression -> expression.scopeName().text()).toList());
+    checkConflicts(expressions, expressions.stream().map(expression -> expression.scopeName().text()).toList());
     amounts(quota.status().hard());
     amounts(quota.status().used());
   }
@@ -50,21 +50,21 @@ final class Quotas {
   }
 
   /** Rejects standard resources that the scope's pods or claims cannot use. Other resources are not checked. */
-  private static void applied(String scope, FieldValue hard, FieldValue scopeField) {
+  private static void checkScopeResources(String scope, FieldValue hard, FieldValue scopeField) {
     Predicate<String> fits = switch (scope) {
-      case "BestEffort" -> OF_PODS::contains;
+      case "BestEffort" -> POD_COUNT::contains;
       case "Terminating", "NotTerminating", "NotBestEffort", "PriorityClass", "CrossNamespacePodAffinity" ->
-          OF_WORKING_PODS::contains;
-      case "VolumeAttributesClass" -> OF_CLAIMS::contains;
+          POD_RESOURCES::contains;
+      case "VolumeAttributesClass" -> CLAIM_RESOURCES::contains;
       default -> _ -> true;
     };
     Predicate<String> hugePages =
         name -> !hard.legacyRules() && Amounts.isHugePages(name.replaceFirst("^requests\\.", ""));
-    hard.keys().stream().filter(hugePages.or(Amounts::isStandardOfQuotas)).filter(fits.negate())
+    hard.keys().stream().filter(hugePages.or(Amounts::isStandardQuotaName)).filter(fits.negate())
         .forEach(name -> scopeField.invalid("unsupported scope applied to resource"));
   }
 
-  private static void opposites(FieldValue scopes, List<String> names) {
+  private static void checkConflicts(FieldValue scopes, List<String> names) {
     if (OPPOSITES.stream().anyMatch(names::containsAll)) {
       scopes.invalid("conflicting scopes");
     }
@@ -72,12 +72,12 @@ final class Quotas {
 
   private static void expression(ScopedResourceSelectorRequirementField expression, FieldValue all) {
     var scope = expression.scopeName();
-    var operator = all.misspelled("operator").with(expression.operator().node());
-    var values = all.misspelled("values").with(expression.values().node());
+    var operator = all.pseudoField("operator").with(expression.operator().node());
+    var values = all.pseudoField("values").with(expression.values().node());
     if (!SCOPES.contains(scope.text())) {
-      all.misspelled("scopeName").with(scope.node()).invalid("unsupported scope");
+      all.pseudoField("scopeName").with(scope.node()).invalid("unsupported scope");
     }
-    if (SCOPES.contains(scope.text()) && !OF_ANY_VALUE.contains(scope.text()) && !operator.is("Exists")) {
+    if (SCOPES.contains(scope.text()) && !VALUED_SCOPES.contains(scope.text()) && !operator.is("Exists")) {
       operator.invalid("must be 'Exists' when scope is any of ResourceQuotaScopeTerminating,"
           + " ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or"
           + " ResourceQuotaScopeCrossNamespacePodAffinity");
@@ -97,14 +97,14 @@ final class Quotas {
     }
   }
 
-  static void changed(ResourceQuotaField quota, ResourceQuotaField old) {
+  static void validateUpdate(ResourceQuotaField quota, ResourceQuotaField old) {
     var scopes = quota.spec().scopes();
     if (!new HashSet<>(Values.texts(scopes)).equals(new HashSet<>(Values.texts(old.spec().scopes())))) {
       scopes.orEmptyMap().invalid(Values.IMMUTABLE);
     }
   }
 
-  static void statusChanged(ResourceQuotaField quota, ResourceQuotaField old) {
+  static void validateStatus(ResourceQuotaField quota, ResourceQuotaField old) {
     amounts(quota.status().hard());
     amounts(quota.status().used());
   }

@@ -27,7 +27,7 @@ final class ClaimSpecs {
 
   private static final int ALTERNATIVES_MAX = 8;
   private static final int TEXT_BYTES_MAX = 10 << 10;
-  private static final String ONE_FORM = "exactly one of `exactly` or `firstAvailable` is required";
+  private static final String ONE_OF_MESSAGE = "exactly one of `exactly` or `firstAvailable` is required";
 
   private ClaimSpecs() {}
 
@@ -56,30 +56,30 @@ final class ClaimSpecs {
     var alternatives = request.firstAvailable();
     Lists.keyed(alternatives, ALTERNATIVES_MAX, DeviceSubRequestField::name, alternative -> {
       Values.label(alternative.name());
-      demand(ExactDeviceRequestField.of(alternative));
+      commonRequestFields(ExactDeviceRequestField.of(alternative));
     });
     if (exactly.present()) {
-      demand(exactly);
+      commonRequestFields(exactly);
       if (!alternatives.blank()) {
-        request.invalid(NullNode.getInstance(), ONE_FORM + ", but multiple fields are set");
+        request.invalid(NullNode.getInstance(), ONE_OF_MESSAGE + ", but multiple fields are set");
       }
     } else if (alternatives.blank()) {
-      request.required(ONE_FORM);
+      request.required(ONE_OF_MESSAGE);
     }
   }
 
-  private static void demand(ExactDeviceRequestField demand) {
-    Values.required(demand.deviceClassName(), Values::subdomain);
-    selectors(demand.selectors());
-    var mode = demand.allocationMode();
-    var count = demand.count();
+  private static void commonRequestFields(ExactDeviceRequestField exact) {
+    Values.required(exact.deviceClassName(), Values::subdomain);
+    selectors(exact.selectors());
+    var mode = exact.allocationMode();
+    var count = exact.count();
     Values.supported(mode, List.of("All", "ExactCount"));
     if (mode.is("ExactCount")) {
       Values.positive(count);
     } else if (mode.is("All") && count.number() != 0) {
       count.invalid("must not be specified when allocationMode is 'All'");
     }
-    demand.tolerations().forEach(Taints::toleration);
+    exact.tolerations().forEach(Taints::toleration);
   }
 
   static void selectors(ListField<DeviceSelectorField> selectors) {
@@ -87,7 +87,7 @@ final class ClaimSpecs {
       if (!selector.cel().present()) {
         selector.cel().required("");
       }
-      DeviceNames.length(selector.cel().expression(), TEXT_BYTES_MAX);
+      DeviceNames.maxBytes(selector.cel().expression(), TEXT_BYTES_MAX);
     });
   }
 

@@ -29,11 +29,11 @@ final class ClaimStatuses {
   private static final int INTERFACE_BYTES_MAX = 256;
   private static final int HARDWARE_ADDRESS_BYTES_MAX = 128;
   private static final Pattern SHARE_ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
-  private static final Pattern WITH_PREFIX = Pattern.compile("([^/]+)/(\\d{1,3})");
+  private static final Pattern CIDR = Pattern.compile("([^/]+)/(\\d{1,3})");
 
   private ClaimStatuses() {}
 
-  static void changed(ResourceClaimField claim, ResourceClaimField old) {
+  static void validateUpdate(ResourceClaimField claim, ResourceClaimField old) {
     var status = claim.status();
     var allocation = status.allocation();
     var consumers = status.reservedFor();
@@ -43,7 +43,7 @@ final class ClaimStatuses {
     if (!consumers.blank() && !allocation.present()) {
       consumers.forbidden("may not be specified when `allocated` is not set");
     } else if (claim.metadata().deletionTimestamp().present()
-        && !nodes(old.status().reservedFor()).containsAll(nodes(consumers))) {
+        && !itemSet(old.status().reservedFor()).containsAll(itemSet(consumers))) {
       consumers.forbidden("new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set");
     }
     if (allocation.present() && old.status().allocation().present()) {
@@ -53,7 +53,7 @@ final class ClaimStatuses {
     }
   }
 
-  private static Set<JsonNode> nodes(FieldValue list) {
+  private static Set<JsonNode> itemSet(FieldValue list) {
     return list.node().valueStream().collect(Collectors.toSet());
   }
 
@@ -97,17 +97,17 @@ final class ClaimStatuses {
         ClaimSpecs.driverData(device.data());
       }
       var network = device.networkData();
-      DeviceNames.length(network.interfaceName(), INTERFACE_BYTES_MAX);
-      DeviceNames.length(network.hardwareAddress(), HARDWARE_ADDRESS_BYTES_MAX);
+      DeviceNames.maxBytes(network.interfaceName(), INTERFACE_BYTES_MAX);
+      DeviceNames.maxBytes(network.hardwareAddress(), HARDWARE_ADDRESS_BYTES_MAX);
       Lists.distinct(network.ips(), ADDRESSES_MAX, ClaimStatuses::interfaceAddress);
     }
     var seen = new HashSet<String>();
     devices.stream().filter(device -> !seen.add(DeviceIds.of(device.view())))
-        .forEach(device -> device.misspelled("deviceID").duplicate(device.node()));
+        .forEach(device -> device.pseudoField("deviceID").duplicate(device.node()));
   }
 
   private static void interfaceAddress(FieldValue address) {
-    var parts = WITH_PREFIX.matcher(address.text());
+    var parts = CIDR.matcher(address.text());
     var canonical = parts.matches()
         ? IpSyntax.parse(parts.group(1))
             .filter(ip -> Integer.parseInt(parts.group(2)) <= Byte.SIZE * ip.getAddress().length)

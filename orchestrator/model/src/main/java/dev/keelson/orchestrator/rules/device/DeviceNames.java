@@ -24,22 +24,22 @@ final class DeviceNames {
       name.required("");
       return;
     }
-    length(name, POOL_BYTES_MAX);
+    maxBytes(name, POOL_BYTES_MAX);
     for (var part : name.text().split("/", -1)) {
-      name.invalidKey(part, Names.subdomain(part));
+      name.invalidKey(part, Names.subdomainErrors(part));
     }
   }
 
   /** Checks the name of an attribute or a capacity: an identifier, with or without a domain. */
-  static void attribute(String name, FieldValue place) {
+  static void attribute(String name, FieldValue field) {
     int slash = name.indexOf('/');
     if (name.isEmpty()) {
-      place.required("name required");
+      field.required("name required");
     } else if (slash < 0) {
-      identifier(text(place, name));
+      identifier(text(field, name));
     } else if (slash == name.lastIndexOf('/')) {
-      part(text(place, name.substring(0, slash)), "domain", DriverNames::check);
-      part(text(place, name.substring(slash + 1)), "name", DeviceNames::identifier);
+      part(text(field, name.substring(0, slash)), "domain", DriverNames::check);
+      part(text(field, name.substring(slash + 1)), "name", DeviceNames::identifier);
     }
   }
 
@@ -51,10 +51,10 @@ final class DeviceNames {
   }
 
   static void labelValue(FieldValue value) {
-    value.invalid(Labels.value(value.text()));
+    value.invalid(Labels.valueErrors(value.text()));
   }
 
-  static void length(FieldValue text, int bytesMax) {
+  static void maxBytes(FieldValue text, int bytesMax) {
     if (text.text().getBytes(UTF_8).length > bytesMax) {
       text.tooLong(bytesMax);
     }
@@ -69,7 +69,7 @@ final class DeviceNames {
   }
 
   private static void identifier(FieldValue name) {
-    length(name, IDENTIFIER_BYTES_MAX);
+    maxBytes(name, IDENTIFIER_BYTES_MAX);
     if (!IDENTIFIER.matcher(name.text()).matches()) {
       name.invalid("a valid C identifier must start with alphabetic character or '_', followed by a string of"
           + " alphanumeric characters or '_' (e.g. 'my_name',  or 'MY_NAME',  or 'MyName', regex used for validation"
@@ -77,7 +77,7 @@ final class DeviceNames {
     }
   }
 
-  private static FieldValue text(FieldValue place, String text) {
-    return place.with(TextNode.valueOf(text));
+  private static FieldValue text(FieldValue field, String text) {
+    return field.with(TextNode.valueOf(text));
   }
 }

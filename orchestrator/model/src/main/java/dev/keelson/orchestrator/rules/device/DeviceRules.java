@@ -17,11 +17,11 @@ public final class DeviceRules {
       .with(PREFIX_RECHECKED);
   public static final KindRules<?> RESOURCE_CLAIM = KindRules.of(ResourceClaimField::of,
       claim -> ClaimSpecs.check(claim.spec()), (claim, old) -> Values.unchanged(claim.spec(), old.spec()))
-      .status(ClaimStatuses::changed).with(PREFIX_RECHECKED);
+      .status(ClaimStatuses::validateUpdate).with(PREFIX_RECHECKED);
   public static final KindRules<?> RESOURCE_CLAIM_TEMPLATE = KindRules.of(ResourceClaimTemplateField::of,
       DeviceRules::template, (template, old) -> Values.unchanged(template.spec(), old.spec())).with(PREFIX_RECHECKED);
   public static final KindRules<?> RESOURCE_SLICE = KindRules.of(ResourceSliceField::of,
-      slice -> Slices.check(slice.spec()), (slice, old) -> Slices.changed(slice.spec(), old.spec()));
+      slice -> Slices.check(slice.spec()), (slice, old) -> Slices.validateUpdate(slice.spec(), old.spec()));
 
   private DeviceRules() {}
 

@@ -35,12 +35,12 @@ final class Devices {
           "the total number of attributes and capacities must not exceed " + ENTRIES_MAX);
     }
     for (var name : attributes.keys()) {
-      var attribute = attributes.key(name).shownAs(place(attributes, name));
+      var attribute = attributes.key(name).shownAs(errorPath(attributes, name));
       DeviceNames.attribute(name, attribute);
       attribute(attribute);
     }
     for (var name : capacities.keys()) {
-      var capacity = capacities.key(name).shownAs(place(capacities, name));
+      var capacity = capacities.key(name).shownAs(errorPath(capacities, name));
       DeviceNames.attribute(name, capacity);
       RequestPolicies.check(capacity, device.allowMultipleAllocations().flag());
     }
@@ -51,7 +51,7 @@ final class Devices {
   }
 
   /** Returns the path to show in errors, which omits the middle of an overlong key. */
-  private static FieldValue place(FieldValue map, String key) {
+  private static FieldValue errorPath(FieldValue map, String key) {
     if (key.length() <= KEY_LENGTH_MAX) {
       return map.key(key);
     }
@@ -61,11 +61,11 @@ final class Devices {
 
   private static void attribute(DeviceAttributeField attribute) {
     var version = attribute.version();
-    DeviceNames.length(attribute.string(), VALUE_BYTES_MAX);
+    DeviceNames.maxBytes(attribute.string(), VALUE_BYTES_MAX);
     if (version.present() && !isVersion(version.text())) {
       version.invalid("must be a string compatible with semver.org spec 2.0.0");
     }
-    DeviceNames.length(version, VALUE_BYTES_MAX);
+    DeviceNames.maxBytes(version, VALUE_BYTES_MAX);
     long values = Stream.of(attribute.intValue(), attribute.bool(), attribute.string(), attribute.version())
         .filter(FieldValue::present).count();
     if (values == 0) {
@@ -89,7 +89,7 @@ final class Devices {
     Values.required(name, Values::label);
     Values.requiredText(counters);
     Lists.limit(counters, ENTRIES_MAX);
-    counters.keys().forEach(key -> counters.invalidKey(key, Names.label(key)));
+    counters.keys().forEach(key -> counters.invalidKey(key, Names.labelErrors(key)));
   }
 
   /** Checks the binding conditions of a device, or of its copy in an allocation. */

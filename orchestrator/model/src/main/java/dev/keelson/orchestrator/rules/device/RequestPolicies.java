@@ -18,34 +18,34 @@ final class RequestPolicies {
     var policy = capacity.requestPolicy();
     var values = policy.validValues();
     var range = policy.validRange();
-    var usual = policy.defaultValue();
+    var defaultAmount = policy.defaultValue();
     if (policy.present() && !shared) {
       policy.forbidden("allowMultipleAllocations must be true");
     } else if (!values.blank() && range.present()) {
       policy.forbidden("exactly one policy can be specified, cannot specify \"validValues\" and \"validRange\" at the"
           + " same time");
-    } else if ((!values.blank() || range.present()) && !usual.present()) {
-      usual.required("required when " + (range.present() ? "validRange" : "validValues") + " is defined");
+    } else if ((!values.blank() || range.present()) && !defaultAmount.present()) {
+      defaultAmount.required("required when " + (range.present() ? "validRange" : "validValues") + " is defined");
     } else if (range.present()) {
-      range(range, range.misspelled("default").with(usual.node()), capacity.value());
+      range(range, range.pseudoField("default").with(defaultAmount.node()), capacity.value());
     } else if (!values.blank()) {
-      values(values, usual, capacity.value());
+      values(values, defaultAmount, capacity.value());
     }
   }
 
-  private static void values(ListField<FieldValue> values, FieldValue usual, FieldValue total) {
+  private static void values(ListField<FieldValue> values, FieldValue defaultAmount, FieldValue total) {
     for (int i = 1; i < values.size(); i++) {
       if (Amounts.compare(values.at(i - 1), values.at(i)) > 0) {
         values.at(i).invalid("values must be sorted in ascending order");
       }
     }
     Lists.distinct(values, VALUES_MAX, value -> atMost(value, total, "option is larger than capacity value"));
-    if (values.stream().noneMatch(value -> Amounts.compare(value, usual) == 0)) {
-      values.invalid(usual.text(), "default value is not valid according to the requestPolicy");
+    if (values.stream().noneMatch(value -> Amounts.compare(value, defaultAmount) == 0)) {
+      values.invalid(defaultAmount.text(), "default value is not valid according to the requestPolicy");
     }
   }
 
-  private static void range(CapacityRequestPolicyRangeField range, FieldValue usual, FieldValue total) {
+  private static void range(CapacityRequestPolicyRangeField range, FieldValue defaultAmount, FieldValue total) {
     var min = range.min();
     var max = range.max();
     if (!min.present()) {
@@ -53,17 +53,17 @@ final class RequestPolicies {
       return;
     }
     atMost(min, total, "min is larger than capacity value");
-    if (Amounts.compare(usual, min) < 0) {
-      usual.invalid("default is less than min: " + min.text());
+    if (Amounts.compare(defaultAmount, min) < 0) {
+      defaultAmount.invalid("default is less than min: " + min.text());
     }
     atMost(max.with(min.node()), max, "min is larger than max");
     atMost(max, total, "max is larger than capacity value");
-    atMost(usual, max, "default is more than max");
+    atMost(defaultAmount, max, "default is more than max");
     Amounts.of(min).filter(_ -> range.step().present())
-        .ifPresent(first -> steps(range.step(), first, List.of(usual, max), total));
+        .ifPresent(first -> steps(range.step(), first, List.of(defaultAmount, max), total));
   }
 
-  private static void steps(FieldValue step, Quantity min, List<FieldValue> reached, FieldValue total) {
+  private static void steps(FieldValue step, Quantity min, List<FieldValue> multiples, FieldValue total) {
     var size = Amounts.of(step).filter(amount -> amount.amount().signum() > 0);
     if (size.isEmpty()) {
       Amounts.positive(step);
@@ -73,7 +73,7 @@ final class RequestPolicies {
     if (second.compareTo(Amounts.of(total).orElse(Quantity.ZERO)) > 0) {
       step.invalid("one step " + second.text() + " is larger than capacity value: " + total.text());
     }
-    reached.stream().flatMap(value -> Amounts.of(value).stream())
+    multiples.stream().flatMap(value -> Amounts.of(value).stream())
         .filter(value -> value.minus(min).amount().remainder(size.get().amount()).signum() != 0)
         .forEach(value -> step.invalid(value.text(),
             "value is not a multiple of a given step (" + step.text() + ") from (" + min.text() + ")"));

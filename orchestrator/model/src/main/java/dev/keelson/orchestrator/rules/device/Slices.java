@@ -53,7 +53,7 @@ final class Slices {
         set -> Devices.counters(set.name(), set.counters()));
   }
 
-  static void changed(ResourceSliceSpecField spec, ResourceSliceSpecField old) {
+  static void validateUpdate(ResourceSliceSpecField spec, ResourceSliceSpecField old) {
     Values.unchanged(spec.pool().name(), old.pool().name());
     Values.unchanged(spec.driver(), old.driver());
     Values.unchanged(spec.nodeName().orEmptyMap(), old.nodeName());

@@ -15,7 +15,7 @@ public final class ClaimTemplates {
         metadata.deletionGracePeriodSeconds(), metadata.ownerReferences(), metadata.finalizers(),
         metadata.managedFields()).filter(field -> !field.blank()).forEach(field -> field.forbidden("cannot be set"));
     if (!metadata.uid().blank()) {
-      metadata.misspelled("uID").forbidden("cannot be set");
+      metadata.pseudoField("uID").forbidden("cannot be set");
     }
   }
 }

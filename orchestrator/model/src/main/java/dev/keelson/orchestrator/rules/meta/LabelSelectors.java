@@ -35,7 +35,7 @@ public final class LabelSelectors {
   public static void requirementWithAnyOperator(LabelSelectorRequirementField requirement) {
     valueCount(requirement);
     Values.qualifiedName(requirement.key());
-    requirement.values().forEach(value -> value.invalid(Labels.value(value.text())));
+    requirement.values().forEach(value -> value.invalid(Labels.valueErrors(value.text())));
   }
 
   /** Checks that a requirement has values exactly if its operator needs them. */

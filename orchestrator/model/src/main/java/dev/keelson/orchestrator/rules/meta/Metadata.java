@@ -27,7 +27,7 @@ public final class Metadata {
 
   private static final int MANAGER_BYTES_MAX = 128;
   private static final int SUBRESOURCE_BYTES_MAX = 256;
-  private static final Set<String> LONE_FINALIZERS = Set.of("kubernetes", "orphan", "foregroundDeletion");
+  private static final Set<String> STANDARD_FINALIZERS = Set.of("kubernetes", "orphan", "foregroundDeletion");
 
   private Metadata() {}
 
@@ -37,7 +37,7 @@ public final class Metadata {
   }
 
   /** Checks the metadata of a new object, after name generation. */
-  public static void created(ObjectMetaField metadata, NameRule names, boolean namespaced) {
+  public static void validateCreate(ObjectMetaField metadata, NameRule names, boolean namespaced) {
     var prefix = metadata.generateName();
     if (!prefix.blank()) {
       prefix.invalid(names.prefixProblems(prefix.text()));
@@ -72,11 +72,11 @@ public final class Metadata {
 
   /** Checks only a template's labels and annotations. Kubernetes leaves "metadata" out of these paths. */
   public static void template(FieldValue template) {
-    Values.labels(template.misspelled("labels").with(of(template).labels().node()));
-    annotations(template.misspelled("annotations").with(of(template).annotations().node()));
+    Values.labels(template.pseudoField("labels").with(of(template).labels().node()));
+    annotations(template.pseudoField("annotations").with(of(template).annotations().node()));
   }
 
-  public static void updated(ObjectMetaField metadata, ObjectMetaField old) {
+  public static void validateUpdate(ObjectMetaField metadata, ObjectMetaField old) {
     if (old.deletionTimestamp().present()) {
       noNewFinalizers(metadata.finalizers(), old.finalizers());
     }
@@ -98,7 +98,7 @@ public final class Metadata {
     Values.labels(metadata.labels());
     annotations(metadata.annotations());
     owners(metadata.ownerReferences());
-    metadata.managedFields().forEach(Metadata::managed);
+    metadata.managedFields().forEach(Metadata::managedFieldsEntry);
   }
 
   private static void namespace(FieldValue namespace, boolean namespaced) {
@@ -109,7 +109,7 @@ public final class Metadata {
     } else if (namespace.blank()) {
       namespace.required("");
     } else {
-      namespace.invalid(Names.label(namespace.text()));
+      namespace.invalid(Names.labelErrors(namespace.text()));
     }
   }
 
@@ -117,15 +117,15 @@ public final class Metadata {
   private static void annotations(FieldValue annotations) {
     var bytes = 0L;
     for (var key : annotations.keys()) {
-      Labels.key(key.toLowerCase(Locale.ROOT)).forEach(problem -> annotations.invalid(key, problem));
-      bytes += utf8(key) + utf8(annotations.key(key).text());
+      Labels.keyErrors(key.toLowerCase(Locale.ROOT)).forEach(problem -> annotations.invalid(key, problem));
+      bytes += utf8Length(key) + utf8Length(annotations.key(key).text());
     }
     if (bytes > ANNOTATION_BYTES_MAX) {
       annotations.tooLong(ANNOTATION_BYTES_MAX);
     }
   }
 
-  private static long utf8(String text) {
+  private static long utf8Length(String text) {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
@@ -150,14 +150,14 @@ public final class Metadata {
 
   private static void owner(OwnerReferenceField owner) {
     var version = owner.apiVersion();
-    boolean recent = owner.release().atLeast(Release.V1_34);
-    if (version.blank() && !recent) {
+    boolean since134 = owner.release().atLeast(Release.V1_34);
+    if (version.blank() && !since134) {
       version.required("must not be empty");
     } else if (!isGroupVersion(version.text())) {
-      version.invalid(recent ? "version must not be empty" : "must be <group>/<version> or <version>");
+      version.invalid(since134 ? "version must not be empty" : "must be <group>/<version> or <version>");
     }
     for (var field : List.of(owner.kind(), owner.name(), owner.uid())) {
-      if (field.blank() && recent) {
+      if (field.blank() && since134) {
         field.invalid("must not be empty");
       } else if (field.blank()) {
         field.required("must not be empty");
@@ -176,9 +176,9 @@ public final class Metadata {
   /** Most built-in kinds want a domain and a slash in the names of finalizers that are not Kubernetes' own. */
   public static void qualifiedFinalizers(ObjectMetaField metadata) {
     for (var name : metadata.finalizers()) {
-      if (!name.text().contains("/") && !LONE_FINALIZERS.contains(name.text())) {
-        var place = metadata.release().atLeast(Release.V1_34) ? name : metadata.finalizers();
-        place.invalid(name.text(), "name is neither a standard finalizer name nor is it fully qualified");
+      if (!name.text().contains("/") && !STANDARD_FINALIZERS.contains(name.text())) {
+        var errorField = metadata.release().atLeast(Release.V1_34) ? name : metadata.finalizers();
+        errorField.invalid(name.text(), "name is neither a standard finalizer name nor is it fully qualified");
       }
     }
   }
@@ -186,7 +186,7 @@ public final class Metadata {
   private static void finalizers(FieldValue finalizers) {
     var names = new HashSet<>(Values.texts(finalizers));
     for (var name : Values.texts(finalizers)) {
-      Labels.key(name).forEach(problem -> finalizers.invalid(name, problem));
+      Labels.keyErrors(name).forEach(problem -> finalizers.invalid(name, problem));
     }
     if (names.contains("orphan") && names.contains("foregroundDeletion")) {
       finalizers.invalid("finalizer orphan and foregroundDeletion cannot be both set");
@@ -203,7 +203,7 @@ public final class Metadata {
     }
   }
 
-  private static void managed(ManagedFieldsEntryField entry) {
+  private static void managedFieldsEntry(ManagedFieldsEntryField entry) {
     var operation = entry.operation();
     if (operation.blank()) {
       operation.required("must not be empty");
@@ -214,10 +214,10 @@ public final class Metadata {
     if (!type.blank() && !type.is("FieldsV1")) {
       type.invalid("must be `FieldsV1`");
     }
-    if (utf8(entry.manager().text()) > MANAGER_BYTES_MAX) {
+    if (utf8Length(entry.manager().text()) > MANAGER_BYTES_MAX) {
       entry.manager().tooLong(MANAGER_BYTES_MAX);
     }
-    if (utf8(entry.subresource().text()) > SUBRESOURCE_BYTES_MAX) {
+    if (utf8Length(entry.subresource().text()) > SUBRESOURCE_BYTES_MAX) {
       entry.subresource().tooLong(SUBRESOURCE_BYTES_MAX);
     }
   }

@@ -26,7 +26,7 @@ public final class AddressFields {
 
   /** Returns the address fields outside the status. */
   public static List<FieldValue> addresses(String kind, FieldValue object) {
-    return parseable(switch (kind) {
+    return validIpv6(switch (kind) {
       case "Service" -> {
         var spec = ServiceField.of(object).spec();
         yield Stream.concat(spec.clusterIPs().stream(), spec.externalIPs().stream());
@@ -36,17 +36,17 @@ public final class AddressFields {
           .map(address -> address.ip());
       case "EndpointSlice" ->
           EndpointSliceField.of(object).endpoints().stream().flatMap(endpoint -> endpoint.addresses().stream());
-      case "Pod" -> ofPod(PodField.of(object).spec());
-      case "PodTemplate" -> ofPod(PodTemplateField.of(object).template().spec());
+      case "Pod" -> podAddresses(PodField.of(object).spec());
+      case "PodTemplate" -> podAddresses(PodTemplateField.of(object).template().spec());
       case "DaemonSet", "Deployment", "Job", "ReplicaSet", "ReplicationController", "StatefulSet" ->
-          ofPod(DeploymentField.of(object).spec().template().spec()); // all have their template in this place
-      case "CronJob" -> ofPod(CronJobField.of(object).spec().jobTemplate().spec().template().spec());
+          podAddresses(DeploymentField.of(object).spec().template().spec()); // all have their template in this place
+      case "CronJob" -> podAddresses(CronJobField.of(object).spec().jobTemplate().spec().template().spec());
       default -> Stream.empty();
     });
   }
 
   public static List<FieldValue> statusAddresses(String kind, FieldValue object) {
-    return parseable(switch (kind) {
+    return validIpv6(switch (kind) {
       case "Service" -> ServiceField.of(object).status().loadBalancer().ingress().stream().map(each -> each.ip());
       case "Ingress" -> IngressField.of(object).status().loadBalancer().ingress().stream().map(each -> each.ip());
       default -> Stream.empty();
@@ -58,24 +58,24 @@ public final class AddressFields {
     Stream<FieldValue> fields = switch (kind) {
       case "Service" -> ServiceField.of(object).spec().loadBalancerSourceRanges().stream();
       case "Node" -> NodeField.of(object).spec().podCIDRs().stream();
-      case "NetworkPolicy" -> ofPeers(NetworkPolicyField.of(object).spec());
+      case "NetworkPolicy" -> peerCidrs(NetworkPolicyField.of(object).spec());
       default -> Stream.empty();
     };
-    return fields.filter(field -> IpSyntax.network(field.text().strip()).isEmpty()).toList();
+    return fields.filter(field -> IpSyntax.cidrErrors(field.text().strip()).isEmpty()).toList();
   }
 
-  private static Stream<FieldValue> ofPod(PodSpecField spec) {
+  private static Stream<FieldValue> podAddresses(PodSpecField spec) {
     return Stream.concat(spec.dnsConfig().nameservers().stream(), spec.hostAliases().stream().map(alias -> alias.ip()));
   }
 
-  private static Stream<FieldValue> ofPeers(NetworkPolicySpecField spec) {
+  private static Stream<FieldValue> peerCidrs(NetworkPolicySpecField spec) {
     var sources = spec.ingress().stream().flatMap(rule -> rule.from().stream());
     var destinations = spec.egress().stream().flatMap(rule -> rule.to().stream());
     return Stream.concat(sources, destinations).map(peer -> peer.ipBlock())
         .flatMap(block -> Stream.concat(Stream.of(block.cidr()), block.except().stream()));
   }
 
-  private static List<FieldValue> parseable(Stream<FieldValue> fields) {
+  private static List<FieldValue> validIpv6(Stream<FieldValue> fields) {
     return fields.filter(field -> field.text().contains(":") && IpSyntax.parse(field.text()).isPresent()).toList();
   }
 }

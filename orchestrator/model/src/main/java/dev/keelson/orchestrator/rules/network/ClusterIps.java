@@ -52,14 +52,14 @@ final class ClusterIps {
       }
     }
     if (IntStream.range(0, list.size()).allMatch(repeatsNone.or(i -> IpSyntax.parse(list.get(i).text()).isPresent()))) {
-      family(addresses, families);
+      matchFamilies(addresses, families);
     }
     if (addresses.size() > 2) {
       addresses.invalid("may only hold up to 2 values");
     }
   }
 
-  private static void family(ListField<FieldValue> addresses, FieldValue families) {
+  private static void matchFamilies(ListField<FieldValue> addresses, FieldValue families) {
     if (!addresses.legacyRules() && addresses.size() > 1 && (addresses.stream().anyMatch(address -> address.is("None"))
         || addresses.stream().map(address -> IpSyntax.isV6(address.text())).distinct().count() == 1)) {
       addresses.invalid("may specify no more than one IP for each IP family");
@@ -73,16 +73,16 @@ final class ClusterIps {
     }
   }
 
-  static void changed(ServiceSpecField spec, ServiceSpecField before) {
-    addresses(spec, before);
+  static void validateUpdate(ServiceSpecField spec, ServiceSpecField before) {
+    addressesUnchanged(spec, before);
     // A headless Service has no address that a family would have to match.
     if (spec.legacyRules() || !(Services.headless(spec) || Services.headless(before))) {
-      families(spec, before);
+      familiesUnchanged(spec, before);
     }
   }
 
   /** The primary address is immutable; a second may be added or removed with the family policy. */
-  private static void addresses(ServiceSpecField spec, ServiceSpecField before) {
+  private static void addressesUnchanged(ServiceSpecField spec, ServiceSpecField before) {
     var addresses = spec.clusterIPs();
     var first = before.clusterIPs().at(0);
     if (!first.blank() && !addresses.at(0).blank() && !addresses.at(0).is(first.text())) {
@@ -96,7 +96,7 @@ final class ClusterIps {
     }
   }
 
-  private static void families(ServiceSpecField spec, ServiceSpecField before) {
+  private static void familiesUnchanged(ServiceSpecField spec, ServiceSpecField before) {
     for (var i = 0; i < 2; i++) {
       var family = spec.ipFamilies().at(i);
       var old = before.ipFamilies().at(i);

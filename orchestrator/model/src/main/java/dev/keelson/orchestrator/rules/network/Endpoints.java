@@ -57,10 +57,10 @@ final class Endpoints {
     }
   }
 
-  private static void port(EndpointPortField port, boolean named) {
+  private static void port(EndpointPortField port, boolean nameRequired) {
     if (!port.name().blank()) {
       Values.label(port.name());
-    } else if (named) {
+    } else if (nameRequired) {
       port.name().required("");
     }
     Values.portNumber(port.port());
@@ -103,8 +103,8 @@ final class Endpoints {
     }
     Values.labels(endpoint.deprecatedTopology());
     if (endpoint.release().atLeast(V1_33)) {
-      hints(endpoint.hints().forZones(), Labels::value);
-      hints(endpoint.hints().forNodes().as(ForZoneField::new), Names::subdomain);
+      hints(endpoint.hints().forZones(), Labels::valueErrors);
+      hints(endpoint.hints().forNodes().as(ForZoneField::new), Names::subdomainErrors);
     }
   }
 
@@ -121,15 +121,15 @@ final class Endpoints {
     // StrictAddresses reports an IPv4-mapped address in an IPv6 slice.
     boolean reported = type.equals("IPv6") && IpForms.isMapped(address.text()) && address.release().atLeast(V1_33);
     if (parsed.isPresent() && !reported && IpSyntax.isV6(address.text()) != type.equals("IPv6")) {
-      var place = address.release().atLeast(V1_33) ? addresses : address;
-      place.invalid(address.text(), "must be an " + type + " address");
+      var errorField = address.release().atLeast(V1_33) ? addresses : address;
+      errorField.invalid(address.text(), "must be an " + type + " address");
     }
     Addresses.notSpecial(address);
   }
 
   private static void domainName(FieldValue address) {
     var name = address.text().replaceFirst("\\.\\z", "");
-    var problems = Names.subdomain(name);
+    var problems = Names.subdomainErrors(name);
     if (address.legacyRules()) {
       Values.subdomain(address);
     } else if (address.blank()) {
@@ -140,7 +140,7 @@ final class Endpoints {
       address.invalid(name, "should be a domain with at least two segments separated by dots");
     } else {
       for (var label : name.split("\\.", -1)) {
-        Names.label(label).forEach(problem -> address.invalid(label, problem));
+        Names.labelErrors(label).forEach(problem -> address.invalid(label, problem));
       }
     }
   }
@@ -167,7 +167,7 @@ final class Endpoints {
     }
   }
 
-  static void sliceChanged(EndpointSliceField slice, EndpointSliceField old) {
+  static void validateSliceUpdate(EndpointSliceField slice, EndpointSliceField old) {
     // Unchanged endpoints are checked against the old type, so that a changed type causes only one error.
     boolean same = slice.endpoints().node().equals(old.endpoints().node());
     slice(slice, (same ? old : slice).addressType().text());

@@ -28,11 +28,11 @@ final class Ingresses {
 
   private Ingresses() {}
 
-  static void created(IngressField ingress) {
+  static void validateCreate(IngressField ingress) {
     var annotation = ingress.metadata().annotations().key(CLASS_ANNOTATION);
     var className = ingress.spec().ingressClassName();
     if (annotation.present() && className.present() && !className.is(annotation.text())) {
-      annotation.shownAs(ingress.misspelled("annotations").dottedKey(CLASS_ANNOTATION))
+      annotation.shownAs(ingress.pseudoField("annotations").dottedKey(CLASS_ANNOTATION))
           .invalid("must match `ingressClassName` when both are specified");
     }
     check(ingress);
@@ -52,7 +52,8 @@ final class Ingresses {
         Values.subdomain(entry.secretName());
       }
       for (var host : entry.hosts()) {
-        host.invalid(host.text().contains("*") ? Names.wildcardSubdomain(host.text()) : Names.subdomain(host.text()));
+        host.invalid(host.text().contains("*") ? Names.wildcardErrors(host.text())
+            : Names.subdomainErrors(host.text()));
       }
     }
     if (spec.ingressClassName().present()) {
@@ -66,7 +67,7 @@ final class Ingresses {
       if (IpSyntax.parse(host.text()).isPresent()) {
         host.invalid("must be a DNS name, not an IP address");
       }
-      host.invalid(host.text().contains("*") ? Names.wildcardSubdomain(host.text()) : Names.subdomain(host.text()));
+      host.invalid(host.text().contains("*") ? Names.wildcardErrors(host.text()) : Names.subdomainErrors(host.text()));
     }
     var http = rule.http();
     if (http.present() && http.paths().blank()) {
@@ -75,9 +76,9 @@ final class Ingresses {
     http.paths().forEach(Ingresses::path);
   }
 
-  private static void path(HTTPIngressPathField place) {
-    var path = place.pathField();
-    var type = place.pathType();
+  private static void path(HTTPIngressPathField httpPath) {
+    var path = httpPath.pathField();
+    var type = httpPath.pathType();
     if (!type.present()) {
       type.required("pathType must be specified");
       return;
@@ -91,7 +92,7 @@ final class Ingresses {
       }
       default -> type.unsupported(PATH_TYPES);
     }
-    backend(place.backend());
+    backend(httpPath.backend());
   }
 
   private static void wellFormed(FieldValue path) {
@@ -133,34 +134,34 @@ final class Ingresses {
     for (var part : List.of(reference.kind(), reference.name())) {
       Values.requiredText(part);
       if (!reference.legacyRules()) {
-        part.invalid(Names.pathSegment(part.text()));
+        part.invalid(Names.pathSegmentErrors(part.text()));
       }
     }
   }
 
-  /** @param whole where errors of the port's name and number together are reported */
-  private static void service(IngressServiceBackendField service, FieldValue whole) {
+  /** @param errorField where errors of the port's name and number together are reported */
+  private static void service(IngressServiceBackendField service, FieldValue errorField) {
     if (service.name().blank()) {
       service.name().required("");
     } else if (service.enabled(Feature.RELAXED_SERVICE_NAME_VALIDATION)) {
       Values.label(service.name());
     } else {
-      service.name().invalid(Names.oldLabel(service.name().text()));
+      service.name().invalid(Names.dns1035LabelErrors(service.name().text()));
     }
     var name = service.port().name();
     var number = service.port().numberField();
     if (!name.blank() && number.number() != 0) {
-      whole.invalid("", "cannot set both port name & port number");
+      errorField.invalid("", "cannot set both port name & port number");
     } else if (!name.blank()) {
-      name.invalid(Identifiers.portName(name.text()));
+      name.invalid(Identifiers.portNameErrors(name.text()));
     } else if (number.number() != 0) {
       Values.portNumber(number);
     } else {
-      whole.required("port name or number is required");
+      errorField.required("port name or number is required");
     }
   }
 
-  static void statusChanged(IngressField ingress, IngressField old) {
+  static void validateStatusUpdate(IngressField ingress, IngressField old) {
     if (!ingress.legacyRules()) {
       ingress.status().loadBalancer().ingress().forEach(entry -> Services.balancerEntry(entry.ip(), entry.hostname()));
     }
@@ -190,7 +191,7 @@ final class Ingresses {
     }
   }
 
-  static void ingressClassChanged(IngressClassField ingressClass, IngressClassField old) {
+  static void validateClassUpdate(IngressClassField ingressClass, IngressClassField old) {
     Values.unchanged(ingressClass.spec().controller(), old.spec().controller());
   }
 }

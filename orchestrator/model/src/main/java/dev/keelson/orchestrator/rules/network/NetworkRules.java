@@ -17,26 +17,27 @@ import dev.keelson.orchestrator.value.NameRule;
 /** The rules of services and their addresses, endpoints, ingresses and network policies. */
 public final class NetworkRules {
   public static final KindRules<?> SERVICE = KindRules.of(ServiceField::of, Services::check).named(NameRule.OLD_LABEL)
-      .changing(Services::changed).status(Services::statusChanged);
+      .withUpdateCheck(Services::validateUpdate).status(Services::validateStatusUpdate);
   /** The part of a Service's rules that allocation depends on. The old Service may be empty. */
   public static final Change<ServiceField> CLUSTER_IPS =
       (service, old) -> ClusterIps.check(service.spec(), Services.headless(old.spec()));
   public static final KindRules<?> ENDPOINTS = KindRules.of(EndpointsField::of, Endpoints::check)
       .with(PREFIX_RECHECKED);
   public static final KindRules<?> ENDPOINT_SLICE = KindRules.of(EndpointSliceField::of, Endpoints::slice)
-      .changing(Endpoints::sliceChanged).with(PREFIX_RECHECKED);
-  public static final KindRules<?> INGRESS = KindRules.of(IngressField::of, Ingresses::created)
-      .changing(Change.rechecked(Ingresses::check)).status(Ingresses::statusChanged).with(PREFIX_RECHECKED);
+      .withUpdateCheck(Endpoints::validateSliceUpdate).with(PREFIX_RECHECKED);
+  public static final KindRules<?> INGRESS = KindRules.of(IngressField::of, Ingresses::validateCreate)
+      .withUpdateCheck(Change.rechecked(Ingresses::check)).status(Ingresses::validateStatusUpdate)
+      .with(PREFIX_RECHECKED);
   public static final KindRules<?> INGRESS_CLASS =
-      KindRules.of(IngressClassField::of, Ingresses::ingressClass, Ingresses::ingressClassChanged)
+      KindRules.of(IngressClassField::of, Ingresses::ingressClass, Ingresses::validateClassUpdate)
           .with(PREFIX_RECHECKED);
   public static final KindRules<?> NETWORK_POLICY = KindRules.of(NetworkPolicyField::of, Policies::check)
       .with(PREFIX_RECHECKED);
   public static final KindRules<?> IP_ADDRESS =
-      KindRules.of(IPAddressField::of, ServiceAddresses::address, ServiceAddresses::addressChanged)
+      KindRules.of(IPAddressField::of, ServiceAddresses::address, ServiceAddresses::validateAddressUpdate)
           .named(NameRule.ADDRESS).with(PREFIX_RECHECKED);
   public static final KindRules<?> SERVICE_CIDR = KindRules.of(ServiceCIDRField::of, ServiceAddresses::networks)
-      .changing(ServiceAddresses::changed);
+      .withUpdateCheck(ServiceAddresses::validateCidrUpdate);
 
   private NetworkRules() {}
 }

@@ -84,14 +84,14 @@ final class Policies {
       network.required("");
       return;
     }
-    var problems = IpSyntax.network(network.text());
+    var problems = IpSyntax.cidrErrors(network.text());
     network.invalid(problems);
     if (!problems.isEmpty()) {
       return;
     }
     for (var part : block.except()) {
       Addresses.network(part);
-      if (IpSyntax.network(part.text()).isEmpty() && !IpSyntax.contains(network.text(), part.text())) {
+      if (IpSyntax.cidrErrors(part.text()).isEmpty() && !IpSyntax.contains(network.text(), part.text())) {
         part.invalid("must be a strict subset of `cidr`");
       }
     }

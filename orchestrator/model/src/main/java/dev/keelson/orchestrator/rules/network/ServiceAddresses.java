@@ -30,10 +30,10 @@ final class ServiceAddresses {
       Values.subdomain(owner.group());
     }
     Stream.of(owner.resource(), owner.name(), owner.namespace()).filter(field -> !field.blank())
-        .forEach(field -> field.invalid(Names.pathSegment(field.text())));
+        .forEach(field -> field.invalid(Names.pathSegmentErrors(field.text())));
   }
 
-  static void addressChanged(IPAddressField address, IPAddressField old) {
+  static void validateAddressUpdate(IPAddressField address, IPAddressField old) {
     Values.unchanged(address.spec().parentRef(), old.spec().parentRef());
     var prefix = address.metadata().generateName();
     if (!address.legacyRules() && !prefix.blank()) {
@@ -57,7 +57,7 @@ final class ServiceAddresses {
     } else {
       networks.stream().skip(stored).forEach(ServiceAddresses::network);
       boolean comparable = !object.enabled(Feature.MULTI_CIDR_SERVICE_ALLOCATOR)
-          || networks.stream().allMatch(cidr -> IpSyntax.network(cidr.text()).isEmpty());
+          || networks.stream().allMatch(cidr -> IpSyntax.cidrErrors(cidr.text()).isEmpty());
       if (comparable && networks.size() == NETWORKS_MAX
           && networks.at(0).text().contains(":") == networks.at(1).text().contains(":")) {
         networks.invalid("may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64");
@@ -67,13 +67,13 @@ final class ServiceAddresses {
 
   private static void network(FieldValue cidr) {
     Addresses.network(cidr);
-    if (cidr.enabled(Feature.MULTI_CIDR_SERVICE_ALLOCATOR) && IpSyntax.network(cidr.text()).isEmpty()) {
+    if (cidr.enabled(Feature.MULTI_CIDR_SERVICE_ALLOCATOR) && IpSyntax.cidrErrors(cidr.text()).isEmpty()) {
       cidr.invalid(IpForms.nonCanonicalNetwork(cidr.text()));
     }
   }
 
   /** The CIDRs are immutable, but since 1.33 one of the other IP family may be added. */
-  static void changed(ServiceCIDRField object, ServiceCIDRField old) {
+  static void validateCidrUpdate(ServiceCIDRField object, ServiceCIDRField old) {
     var cidrs = object.spec().cidrs();
     var before = old.spec().cidrs();
     if (!object.enabled(Feature.MULTI_CIDR_SERVICE_ALLOCATOR)) {

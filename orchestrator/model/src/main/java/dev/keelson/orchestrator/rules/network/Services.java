@@ -69,7 +69,7 @@ final class Services {
     if (plain.isEmpty()) {
       name.required("");
     } else {
-      Names.subdomain(plain).forEach(problem -> name.invalid(plain, problem));
+      Names.subdomainErrors(plain).forEach(problem -> name.invalid(plain, problem));
     }
   }
 
@@ -83,7 +83,7 @@ final class Services {
       return;
     }
     var missing = List.of(config, config.clientIP(), config.clientIP().timeoutSeconds()).stream()
-        .filter(place -> !place.present()).findFirst();
+        .filter(part -> !part.present()).findFirst();
     var seconds = config.clientIP().timeoutSeconds();
     if (missing.isPresent()) {
       missing.get().required("when session affinity type is ClientIP");
@@ -96,7 +96,7 @@ final class Services {
     var isBalancer = spec.type().is("LoadBalancer");
     var ranges = spec.loadBalancerSourceRanges();
     if (!ranges.blank()) {
-      var shown = ranges.shownAs(spec.misspelled("LoadBalancerSourceRanges"));
+      var shown = ranges.shownAs(spec.pseudoField("LoadBalancerSourceRanges"));
       if (!isBalancer) {
         shown.forbidden("may only be used when `type` is 'LoadBalancer'");
       }
@@ -114,13 +114,13 @@ final class Services {
   }
 
   private static void traffic(ServiceSpecField spec) {
-    var outside = spec.externalTrafficPolicy();
-    if (!reachedFromOutside(spec)) {
-      if (!outside.blank()) {
-        outside.invalid("may only be set for externally-accessible services");
+    var externalPolicy = spec.externalTrafficPolicy();
+    if (!isExternallyAccessible(spec)) {
+      if (!externalPolicy.blank()) {
+        externalPolicy.invalid("may only be set for externally-accessible services");
       }
     } else {
-      Values.oneOf(outside, POLICIES);
+      Values.oneOf(externalPolicy, POLICIES);
     }
     var healthPort = spec.healthCheckNodePort();
     if (healthPort.number() != 0 && !needsHealthCheck(spec)) {
@@ -128,17 +128,17 @@ final class Services {
     } else if (healthPort.number() != 0) {
       Values.portNumber(healthPort);
     }
-    var inside = spec.internalTrafficPolicy();
-    if (inside.blank() && !spec.type().is("ExternalName")) {
-      inside.required("");
+    var internalPolicy = spec.internalTrafficPolicy();
+    if (internalPolicy.blank() && !spec.type().is("ExternalName")) {
+      internalPolicy.required("");
     } else {
-      Values.supportedIfPresent(inside, POLICIES);
+      Values.supportedIfPresent(internalPolicy, POLICIES);
     }
     Values.supportedIfPresent(spec.trafficDistribution(),
         spec.release().atLeast(V1_33) ? DISTRIBUTIONS : Set.copyOf(DISTRIBUTIONS));
   }
 
-  static boolean reachedFromOutside(ServiceSpecField spec) {
+  static boolean isExternallyAccessible(ServiceSpecField spec) {
     var type = spec.type().text();
     return type.equals("LoadBalancer") || type.equals("NodePort")
         || (type.equals("ClusterIP") && !spec.externalIPs().blank());
@@ -148,11 +148,11 @@ final class Services {
     return spec.type().is("LoadBalancer") && spec.externalTrafficPolicy().is("Local");
   }
 
-  static void changed(ServiceField service, ServiceField old) {
+  static void validateUpdate(ServiceField service, ServiceField old) {
     var spec = service.spec();
     var before = old.spec();
     if (!spec.type().is("ExternalName") && !before.type().is("ExternalName")) {
-      ClusterIps.changed(spec, before);
+      ClusterIps.validateUpdate(spec, before);
     }
     if (spec.type().is("LoadBalancer") && before.type().is("LoadBalancer")) {
       Values.unchanged(spec.loadBalancerClass(), before.loadBalancerClass(), "may not change once set");
@@ -164,7 +164,7 @@ final class Services {
     check(service);
   }
 
-  static void statusChanged(ServiceField service, ServiceField old) {
+  static void validateStatusUpdate(ServiceField service, ServiceField old) {
     var ingress = service.status().loadBalancer().ingress();
     if (!ingress.blank() && !service.spec().type().is("LoadBalancer")) {
       ingress.forbidden("may only be used when `spec.type` is 'LoadBalancer'");

@@ -12,7 +12,7 @@ final class AppArmorAnnotations {
 
   private AppArmorAnnotations() {}
 
-  static void created(PodField pod) {
+  static void validateCreate(PodField pod) {
     var annotations = pod.metadata().annotations();
     for (var key : keys(annotations)) {
       var name = key.substring(PREFIX.length());
@@ -28,7 +28,7 @@ final class AppArmorAnnotations {
   }
 
   /** Rejects any change, which could unconfine a container at its next restart. */
-  static void changed(PodField pod, PodField old) {
+  static void validateUpdate(PodField pod, PodField old) {
     var after = pod.metadata().annotations();
     var before = old.metadata().annotations();
     for (var key : keys(before)) {

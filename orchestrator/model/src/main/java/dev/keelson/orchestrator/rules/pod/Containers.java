@@ -21,7 +21,7 @@ final class Containers {
 
   static void check(PodSpecField spec, VolumeNames volumes) {
     regular(spec, volumes);
-    initial(spec, volumes);
+    checkInit(spec, volumes);
     ephemeral(spec, volumes);
   }
 
@@ -47,7 +47,7 @@ final class Containers {
       if (!names.add(container.name().text())) {
         container.name().duplicate();
       }
-      Handlers.serving(container, spec.terminationGracePeriodSeconds());
+      Handlers.hooksAndProbes(container, spec.terminationGracePeriodSeconds());
       if (spec.enabled(Feature.CONTAINER_RESTART_RULES) || container.restartPolicyRules().present()) {
         RestartRules.check(container);
       } else if (container.restartPolicy().present()) {
@@ -57,7 +57,7 @@ final class Containers {
     }
   }
 
-  private static void initial(PodSpecField spec, VolumeNames volumes) {
+  private static void checkInit(PodSpecField spec, VolumeNames volumes) {
     var names = names(spec.containers());
     for (var container : spec.initContainers()) {
       common(container, spec, volumes);
@@ -73,7 +73,7 @@ final class Containers {
       // Init containers run in turn, so each is checked alone. Kubernetes reports errors at index 0.
       Ports.hostPorts(container.shownAs(spec.initContainers().at(0)), new HashSet<>());
       if (container.restartPolicy().is("Always")) {
-        Handlers.serving(container, spec.terminationGracePeriodSeconds());
+        Handlers.hooksAndProbes(container, spec.terminationGracePeriodSeconds());
       } else {
         Stream.of(container.lifecycle(), container.livenessProbe(), container.readinessProbe(),
                 container.startupProbe())
@@ -110,14 +110,15 @@ final class Containers {
               container.restartPolicyRules(), container.resizePolicy())
           .filter(field -> !field.blank()
               || (!spec.legacyRules() && field.fieldName().equals(Container.LIFECYCLE_FIELD) && field.present()))
-          .forEach(Containers::notHere);
+          .forEach(Containers::forbidInEphemeral);
       for (var mount : container.volumeMounts()) {
-        Stream.of(mount.subPath(), mount.subPathExpr()).filter(path -> !path.blank()).forEach(Containers::notHere);
+        Stream.of(mount.subPath(), mount.subPathExpr()).filter(path -> !path.blank())
+            .forEach(Containers::forbidInEphemeral);
       }
     }
   }
 
-  private static void notHere(FieldValue field) {
+  private static void forbidInEphemeral(FieldValue field) {
     field.forbidden("cannot be set for an Ephemeral Container");
   }
 
@@ -137,7 +138,7 @@ final class Containers {
     VolumeMounts.check(container, volumes);
     Values.oneOf(container.imagePullPolicy(), PULL_POLICIES);
     Resources.container(container.resources(), spec.resourceClaims());
-    Resources.resizing(container.resizePolicy(), spec.restartPolicy());
+    Resources.resizePolicies(container.resizePolicy(), spec.restartPolicy());
     Security.container(container.securityContext());
   }
 }

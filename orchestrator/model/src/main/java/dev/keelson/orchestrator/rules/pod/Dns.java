@@ -56,7 +56,7 @@ final class Dns {
     for (var search : searches) {
       var name = search.text().endsWith(".") ? search.text().substring(0, search.text().length() - 1) : search.text();
       if (!search.is(".")) {
-        Names.underscoredSubdomain(name).forEach(problem -> search.invalid(name, problem));
+        Names.searchDomainErrors(name).forEach(problem -> search.invalid(name, problem));
       }
     }
   }

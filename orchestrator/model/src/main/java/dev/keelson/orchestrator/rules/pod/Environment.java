@@ -42,7 +42,7 @@ final class Environment {
   }
 
   private static void variableName(FieldValue name) {
-    name.invalid(Identifiers.environmentName(name.text()));
+    name.invalid(Identifiers.envNameErrors(name.text()));
   }
 
   private static void source(EnvVarSourceField from, FieldValue value) {
@@ -93,16 +93,16 @@ final class Environment {
     var key = path.substring(bracket + 2, path.length() - 2);
     switch (path.substring(0, bracket)) {
       case "metadata.annotations" ->
-          Labels.key(key.toLowerCase(Locale.ROOT)).forEach(problem ->
+          Labels.keyErrors(key.toLowerCase(Locale.ROOT)).forEach(problem ->
               reference.invalid(key.toLowerCase(Locale.ROOT), problem));
-      case "metadata.labels" -> Labels.key(key).forEach(problem -> reference.invalid(key, problem));
+      case "metadata.labels" -> Labels.keyErrors(key).forEach(problem -> reference.invalid(key, problem));
       default -> reference.invalid(path.substring(0, bracket), "does not support subscript");
     }
   }
 
-  static void resource(ResourceFieldSelectorField reference, boolean ofVolume) {
+  static void resource(ResourceFieldSelectorField reference, boolean inVolume) {
     var resource = reference.resource();
-    if (ofVolume && reference.containerName().blank()) {
+    if (inVolume && reference.containerName().blank()) {
       reference.containerName().required("");
     } else if (resource.blank()) {
       resource.required("");
@@ -162,7 +162,7 @@ final class Environment {
     if (key.blank()) {
       key.required("");
     } else {
-      key.invalid(Identifiers.configKey(key.text()));
+      key.invalid(Identifiers.configKeyErrors(key.text()));
     }
   }
 

@@ -19,7 +19,7 @@ final class FencingAnnotation {
   }
 
   /** Forbids a change once the pod is bound: a partitioned node would miss it and not stop the pod as expected. */
-  static void changed(PodField pod, PodField old) {
+  static void validateUpdate(PodField pod, PodField old) {
     var after = pod.metadata().annotations().key(FencingRequest.ANNOTATION);
     var before = old.metadata().annotations().key(FencingRequest.ANNOTATION);
     if (!after.sameAs(before)) {

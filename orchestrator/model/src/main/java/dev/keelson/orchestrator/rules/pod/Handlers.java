@@ -20,7 +20,7 @@ final class Handlers {
 
   private Handlers() {}
 
-  static void serving(ContainerField container, FieldValue gracePeriodSeconds) {
+  static void hooksAndProbes(ContainerField container, FieldValue gracePeriodSeconds) {
     for (var hook : List.of(container.lifecycle().postStart(), container.lifecycle().preStop())) {
       if (hook.present()) {
         handler(hook, gracePeriodSeconds, hook.exec(), hook.httpGet(), hook.tcpSocket(), hook.sleep());
@@ -74,7 +74,7 @@ final class Handlers {
     Values.supported(action.scheme(), SCHEMES);
     for (var header : action.httpHeaders()) {
       var name = header.name().text();
-      Identifiers.httpHeader(name).forEach(problem -> action.httpHeaders().invalid(name, problem));
+      Identifiers.httpHeaderErrors(name).forEach(problem -> action.httpHeaders().invalid(name, problem));
     }
   }
 

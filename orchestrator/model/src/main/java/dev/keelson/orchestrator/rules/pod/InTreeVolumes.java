@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Validates the formats in volume sources of network storage, beyond their required fields. */
 public final class InTreeVolumes {
-  private static final String REGISTRY = "must be a host:port pair or multiple pairs separated by commas";
+  private static final String REGISTRY_MESSAGE = "must be a host:port pair or multiple pairs separated by commas";
   /** The highest partition number or LUN. */
   private static final int NUMBER_MAX = 255;
   private static final int TENANT_LENGTH_MAX = 64;
@@ -39,11 +39,11 @@ public final class InTreeVolumes {
       case Volume.QUOBYTE_FIELD -> {
         var registry = volume.quobyte().registry();
         if (registry.blank()) {
-          registry.required(REGISTRY);
+          registry.required(REGISTRY_MESSAGE);
         } else if (volume.quobyte().tenant().text().length() > TENANT_LENGTH_MAX) {
           volume.quobyte().tenant().required("must be a UUID and may not exceed a length of 64 characters");
         } else if (!registry.text().contains(":")) {
-          registry.invalid(REGISTRY);
+          registry.invalid(REGISTRY_MESSAGE);
         }
       }
       case Volume.FC_FIELD -> fibreChannel(volume.fc());
@@ -70,7 +70,7 @@ public final class InTreeVolumes {
   }
 
   static GCEPersistentDiskVolumeSourceField gceDisk(VolumeField volume) {
-    return volume.gcePersistentDisk().shownAs(volume.misspelled("persistentDisk"));
+    return volume.gcePersistentDisk().shownAs(volume.pseudoField("persistentDisk"));
   }
 
   private static void partition(FieldValue partition) {
@@ -88,7 +88,7 @@ public final class InTreeVolumes {
   /** @param badName the error for a name without a known prefix */
   static void iscsi(ISCSIVolumeSourceField source, String badName) {
     var target = Stream.of(source.iqn()).filter(name -> !name.blank());
-    var initiator = source.initiatorName().shownAs(source.misspelled("initiatorname"));
+    var initiator = source.initiatorName().shownAs(source.pseudoField("initiatorname"));
     Stream.concat(target, Stream.of(initiator).filter(FieldValue::present))
         .filter(name -> Stream.of("iqn", "eui", "naa").noneMatch(name.text()::startsWith))
         .forEach(name -> name.invalid(badName));
@@ -99,10 +99,10 @@ public final class InTreeVolumes {
   }
 
   /** Checks the length of the interface name, {@code volume:portal}, of a volume with its own initiator. */
-  public static void iscsiInterface(ISCSIVolumeSourceField source, String volumeName, FieldValue reported) {
+  public static void iscsiInterface(ISCSIVolumeSourceField source, String volumeName, FieldValue errorField) {
     if (!source.legacyRules() && source.initiatorName().present()
         && (volumeName + ":" + source.targetPortal().text()).length() > INTERFACE_LENGTH_MAX) {
-      reported.invalid("Total length of <volume name>:<iscsi.targetPortal> must be under 64 characters if"
+      errorField.invalid("Total length of <volume name>:<iscsi.targetPortal> must be under 64 characters if"
           + " iscsi.initiatorName is specified.");
     }
   }

@@ -24,15 +24,15 @@ final class LabelKeys {
   static void check(PodSpecField spec) {
     for (var affinity : List.of(spec.affinity().podAffinity(),
         PodAffinityField.of(spec.affinity().podAntiAffinity()))) {
-      affinity.requiredDuringSchedulingIgnoredDuringExecution().forEach(LabelKeys::merged);
+      affinity.requiredDuringSchedulingIgnoredDuringExecution().forEach(LabelKeys::checkMerged);
       affinity.preferredDuringSchedulingIgnoredDuringExecution()
-          .forEach(weighted -> merged(weighted.podAffinityTerm()));
+          .forEach(weighted -> checkMerged(weighted.podAffinityTerm()));
     }
     for (var constraint : spec.topologySpreadConstraints()) {
       if (!spec.enabled(Feature.SPREAD_SELECTOR_MERGE)) {
-        unmerged(constraint);
+        checkUnmerged(constraint);
       } else if (!spec.legacyRules()) {
-        merged(PodAffinityTermField.of(constraint)); // like a term without mismatchLabelKeys
+        checkMerged(PodAffinityTermField.of(constraint)); // like a term without mismatchLabelKeys
       } else {
         // A key that is listed twice is now in the selector twice.
         names(constraint.matchLabelKeys(), constraint.labelSelector());
@@ -41,7 +41,7 @@ final class LabelKeys {
   }
 
   /** The server has already added a pod's keys to the selector, so only a second occurrence there is an error. */
-  private static void merged(PodAffinityTermField term) {
+  private static void checkMerged(PodAffinityTermField term) {
     names(term.matchLabelKeys(), term.labelSelector());
     names(term.mismatchLabelKeys(), term.labelSelector());
     var keys = term.matchLabelKeys().items();
@@ -67,7 +67,7 @@ final class LabelKeys {
     }
   }
 
-  private static void unmerged(TopologySpreadConstraintField constraint) {
+  private static void checkUnmerged(TopologySpreadConstraintField constraint) {
     if (constraint.matchLabelKeys().blank()) {
       return;
     }

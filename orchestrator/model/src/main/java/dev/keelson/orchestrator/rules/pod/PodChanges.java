@@ -31,7 +31,7 @@ public final class PodChanges {
 
   private PodChanges() {}
 
-  public static void changed(PodField pod, PodField old) {
+  public static void validateUpdate(PodField pod, PodField old) {
     Pods.common(pod);
     annotations(pod, old);
     var spec = pod.spec();
@@ -50,14 +50,14 @@ public final class PodChanges {
     }
     tolerations(spec.tolerations(), before.tolerations());
     gates(spec.schedulingGates(), before.schedulingGates());
-    rest(spec, before);
+    restUnchanged(spec, before);
   }
 
   /** Checks the annotations that decide how a node runs the pod. A status update can change them too. */
   static void annotations(PodField pod, PodField old) {
     mirror(pod, old);
-    AppArmorAnnotations.changed(pod, old);
-    FencingAnnotation.changed(pod, old);
+    AppArmorAnnotations.validateUpdate(pod, old);
+    FencingAnnotation.validateUpdate(pod, old);
   }
 
   private static void mirror(PodField pod, PodField old) {
@@ -115,7 +115,7 @@ public final class PodChanges {
   }
 
   /** Restores the mutable fields in a copy, and checks that nothing else differs. */
-  private static void rest(PodSpecField spec, PodSpecField before) {
+  private static void restUnchanged(PodSpecField spec, PodSpecField before) {
     if (same(spec, before) || !spec.node().isObject()) {
       return;
     }
@@ -129,7 +129,7 @@ public final class PodChanges {
       restore(munged, grace);
     }
     if (!before.schedulingGates().blank()) {
-      gated(spec, before, munged);
+      checkGatedUpdate(spec, before, munged);
     }
     if (!same(spec.with(munged.json()), before)) {
       spec.forbidden(UPDATABLE + "\n" + Difference.of(before.node(), munged.json()));
@@ -141,7 +141,7 @@ public final class PodChanges {
   }
 
   /** Allows narrowing the node selector and node affinity of a pod with scheduling gates. */
-  private static void gated(PodSpecField spec, PodSpecField before, PodSpec munged) {
+  private static void checkGatedUpdate(PodSpecField spec, PodSpecField before, PodSpec munged) {
     var selector = spec.nodeSelector();
     var old = before.nodeSelector();
     for (var key : old.keys()) {
@@ -211,14 +211,14 @@ public final class PodChanges {
   }
 
   /** Rejects mirror pods: the node runs a static pod from its file, and would never start the new container. */
-  public static void ephemeralPossible(PodField stored) {
+  public static void checkEphemeralAllowed(PodField stored) {
     if (!stored.legacyRules() && stored.metadata().annotations().key(Pods.MIRROR).present()) {
       stored.key("").forbidden("static pods do not support ephemeral containers");
     }
   }
 
   /** Checks that ephemeral containers are only added, and never changed or removed. */
-  public static void ephemeralChanged(PodField pod, PodField old) {
+  public static void validateEphemeralUpdate(PodField pod, PodField old) {
     Pods.common(pod);
     var containers = pod.spec().ephemeralContainers();
     for (var before : old.spec().ephemeralContainers()) {

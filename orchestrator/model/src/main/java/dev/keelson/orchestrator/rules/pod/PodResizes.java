@@ -25,9 +25,9 @@ public final class PodResizes {
 
   private PodResizes() {}
 
-  public static void possible(PodField pod, PodField old) {
+  public static void checkResizable(PodField pod, PodField old) {
     if (pod.enabled(Feature.IN_PLACE_POD_VERTICAL_SCALING)) {
-      unresizable(pod, old).ifPresent(pod.key("")::forbidden);
+      whyUnresizable(pod, old).ifPresent(pod.key("")::forbidden);
     }
   }
 
@@ -64,7 +64,7 @@ public final class PodResizes {
     }
   }
 
-  private static Optional<String> unresizable(PodField pod, PodField old) {
+  private static Optional<String> whyUnresizable(PodField pod, PodField old) {
     if (old.metadata().annotations().key(Pods.MIRROR).present()) {
       return Optional.of("static pods cannot be resized");
     }
@@ -88,7 +88,7 @@ public final class PodResizes {
       return;
     }
     notRemoved(resources, before.resources(), "pod-level resource ");
-    if (!SemanticEquality.same(fixed(resources), fixed(before.resources()))) {
+    if (!SemanticEquality.same(immutablePart(resources), immutablePart(before.resources()))) {
       spec.forbidden(ONLY_CPU_AND_MEMORY + " at pod-level");
     }
   }
@@ -144,14 +144,14 @@ public final class PodResizes {
     if (!container.release().atLeast(Release.V1_34) && restartsFor(container).noneMatch("memory"::equals)) {
       notLower(resources.limits().key("memory"), old.resources().limits().key("memory"));
     }
-    var fixed = fixed(resources);
+    var immutable = immutablePart(resources);
     if (container.errorCount() > 0) {
       // Kubernetes overlooks a list that is new. Here that is refused too, unless there are other errors to report.
       Stream.of(old.resources().requests(), old.resources().limits(), old.resources().claims())
           .filter(FieldValue::blank)
-          .forEach(list -> fixed.putObject(list.fieldName()));
+          .forEach(list -> immutable.putObject(list.fieldName()));
     }
-    return SemanticEquality.same(fixed, fixed(old.resources()))
+    return SemanticEquality.same(immutable, immutablePart(old.resources()))
         && SemanticEquality.same(container.resizePolicy().node(), old.resizePolicy().node());
   }
 
@@ -174,7 +174,7 @@ public final class PodResizes {
   }
 
   /** Returns a copy without CPU and memory, the only resources that a resize may change. */
-  private static ObjectNode fixed(ResourceRequirementsField resources) {
+  private static ObjectNode immutablePart(ResourceRequirementsField resources) {
     var rest = resources.view().copy();
     for (var amounts : List.of(rest.editRequests(), rest.editLimits())) {
       amounts.keySet().removeAll(List.of("cpu", "memory"));

@@ -12,8 +12,8 @@ import dev.keelson.orchestrator.rules.fields.core.v1.VolumeField;
 
 /** The rules of pods and PodTemplates. */
 public final class PodRules {
-  public static final KindRules<?> POD = KindRules.of(PodField::of, Pods::created).changing(PodChanges::changed)
-      .status(PodStatuses::changed).with(PREFIX_RECHECKED);
+  public static final KindRules<?> POD = KindRules.of(PodField::of, Pods::validateCreate)
+      .withUpdateCheck(PodChanges::validateUpdate).status(PodStatuses::validateUpdate).with(PREFIX_RECHECKED);
   public static final KindRules<?> POD_TEMPLATE =
       KindRules.of(PodTemplateField::of, template -> PodSpecs.template(template.template()));
 

@@ -24,20 +24,20 @@ public final class PodSpecs {
     LabelKeys.check(template.spec());
     if (!template.spec().ephemeralContainers().blank()) {
       template.spec().ephemeralContainers().forbidden("ephemeral containers not allowed in pod template");
-      template.spec().ephemeralContainers().forEach(container -> Pods.trimmed(container.image()));
+      template.spec().ephemeralContainers().forEach(container -> Pods.checkTrimmed(container.image()));
     }
   }
 
   /** Errors are in the same order as in Kubernetes. */
-  static void spec(PodSpecField spec, boolean ofPod) {
+  static void spec(PodSpecField spec, boolean isPod) {
     if (!spec.terminationGracePeriodSeconds().present()) {
       spec.terminationGracePeriodSeconds().required("");
     }
-    var volumes = Volumes.check(spec.volumes(), ofPod);
-    ResourceClaims.ofPod(spec.resourceClaims());
+    var volumes = Volumes.check(spec.volumes(), isPod);
+    ResourceClaims.checkPod(spec.resourceClaims());
     Containers.check(spec, volumes);
     Resources.pod(spec);
-    hostPorts(spec, ofPod);
+    hostPorts(spec, isPod);
     Values.oneOf(spec.restartPolicy(), RESTART_POLICIES);
     Dns.policy(spec);
     Values.labels(spec.nodeSelector());
@@ -89,14 +89,14 @@ public final class PodSpecs {
   }
 
   /** With hostNetwork, hostPort must equal containerPort. A template may omit it. */
-  private static void hostPorts(PodSpecField spec, boolean ofPod) {
+  private static void hostPorts(PodSpecField spec, boolean isPod) {
     if (!spec.hostNetwork().flag()) {
       return;
     }
     for (var container : spec.containers()) {
       for (var port : container.ports()) {
         var host = port.hostPort();
-        if ((ofPod || host.number() != 0) && host.number() != port.containerPort().number()) {
+        if ((isPod || host.number() != 0) && host.number() != port.containerPort().number()) {
           host.orZero().invalid("must match `containerPort` when `hostNetwork` is true");
         }
       }

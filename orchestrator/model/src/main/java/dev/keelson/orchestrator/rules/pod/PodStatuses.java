@@ -23,13 +23,13 @@ import java.util.List;
 final class PodStatuses {
   private PodStatuses() {}
 
-  static void changed(PodField pod, PodField old) {
+  static void validateUpdate(PodField pod, PodField old) {
     PodChanges.annotations(pod, old);
     var status = pod.status();
     var spec = old.spec();
     conditions(status.conditions(), old.status().conditions());
     if (!pod.spec().nodeName().is(spec.nodeName().text())) {
-      status.misspelled("nodeName").forbidden("may not be changed directly");
+      status.pseudoField("nodeName").forbidden("may not be changed directly");
     }
     var nominated = status.nominatedNodeName();
     if (!nominated.blank() && !nominated.is(old.status().nominatedNodeName().text())) {
@@ -40,13 +40,13 @@ final class PodStatuses {
     }
     generation(status.observedGeneration());
     Values.unchanged(status.qosClass(), old.status().qosClass());
-    ended(status.containerStatuses(), old, spec.containers(), spec.restartPolicy().text());
+    staysTerminated(status.containerStatuses(), old, spec.containers(), spec.restartPolicy().text());
     if (!pod.legacyRules() && runsOnce(spec)) {
-      ended(status.initContainerStatuses(), old, spec.initContainers(), "Never");
+      staysTerminated(status.initContainerStatuses(), old, spec.initContainers(), "Never");
     }
-    ended(status.ephemeralContainerStatuses(), old, Containers.ephemeralOf(spec), "Never");
+    staysTerminated(status.ephemeralContainerStatuses(), old, Containers.ephemeralOf(spec), "Never");
     addresses(status);
-    ResourceClaims.ofStatus(status.resourceClaimStatuses(), spec.resourceClaims());
+    ResourceClaims.checkStatus(status.resourceClaimStatuses(), spec.resourceClaims());
     for (var list : List.of(status.containerStatuses(), status.initContainerStatuses(),
         status.ephemeralContainerStatuses())) {
       list.forEach(container -> user(container.user().linux()));
@@ -60,7 +60,7 @@ final class PodStatuses {
     for (var condition : conditions) {
       var type = condition.type();
       if (!type.legacyRules() && !stored.contains(type.text())) {
-        Values.qualifiedName(condition.misspelled("Type").with(type.node()));
+        Values.qualifiedName(condition.pseudoField("Type").with(type.node()));
       }
       generation(condition.observedGeneration());
     }
@@ -104,9 +104,9 @@ final class PodStatuses {
   }
 
   private static void user(LinuxContainerUserField user) {
-    Values.accountId(user.uid());
-    Values.accountId(user.gid());
-    user.supplementalGroups().forEach(Values::accountId);
+    Values.userOrGroupId(user.uid());
+    Values.userOrGroupId(user.gid());
+    user.supplementalGroups().forEach(Values::userOrGroupId);
   }
 
   /** Whether the pod never restarts a container. Other pods rerun their init containers in a new sandbox. */
@@ -117,7 +117,7 @@ final class PodStatuses {
   }
 
   /** Checks that a terminated container stays terminated, unless a restart policy or rule allows a restart. */
-  private static void ended(
+  private static void staysTerminated(
       ListField<ContainerStatusField> statuses, PodField old, ListField<ContainerField> containers, String podPolicy) {
     var stored = statuses.in(old.status());
     for (int i = 0; i < stored.size(); i++) {

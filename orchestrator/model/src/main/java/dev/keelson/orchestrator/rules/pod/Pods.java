@@ -13,9 +13,9 @@ public final class Pods {
 
   private Pods() {}
 
-  public static void created(PodField pod) {
+  public static void validateCreate(PodField pod) {
     common(pod);
-    AppArmorAnnotations.created(pod);
+    AppArmorAnnotations.validateCreate(pod);
     FencingAnnotation.check(pod.metadata().annotations());
     var spec = pod.spec();
     LabelKeys.check(spec);
@@ -37,7 +37,7 @@ public final class Pods {
       tokensWithoutAccount(spec.volumes());
     }
     for (var list : List.of(spec.containers(), spec.initContainers(), Containers.ephemeralOf(spec))) {
-      list.forEach(container -> trimmed(container.image()));
+      list.forEach(container -> checkTrimmed(container.image()));
     }
   }
 
@@ -74,7 +74,7 @@ public final class Pods {
     }
   }
 
-  static void trimmed(FieldValue image) {
+  static void checkTrimmed(FieldValue image) {
     if (!image.text().equals(image.text().strip())) {
       image.invalid("must not have leading or trailing whitespace");
     }

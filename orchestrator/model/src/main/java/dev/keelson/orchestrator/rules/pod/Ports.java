@@ -22,7 +22,7 @@ public final class Ports {
     for (var port : ports) {
       var name = port.name();
       if (!name.blank()) {
-        var problems = Identifiers.portName(name.text());
+        var problems = Identifiers.portNameErrors(name.text());
         name.invalid(problems);
         if (problems.isEmpty() && !names.add(name.text())) {
           name.duplicate();
@@ -56,7 +56,7 @@ public final class Ports {
 
   public static void numberOrName(FieldValue port) {
     if (port.node().isTextual()) {
-      port.invalid(Identifiers.portName(port.text()));
+      port.invalid(Identifiers.portNameErrors(port.text()));
     } else {
       Values.portNumber(port);
     }

@@ -35,7 +35,7 @@ final class Projections {
       // A source is empty if its feature is off.
       var present = Stream.of(source.secret(), source.configMap(), source.downwardAPI(), source.serviceAccountToken(),
           source.clusterTrustBundle(), source.podCertificate()).filter(FieldValue::present).toList();
-      present.forEach(each -> one(each, projected));
+      present.forEach(each -> checkSource(each, projected));
       if (present.size() > 1) {
         source.forbidden("may not specify more than 1 volume type per source");
       }
@@ -56,13 +56,13 @@ final class Projections {
     }
   }
 
-  private static void one(FieldValue source, ProjectedVolumeSourceField projected) {
+  private static void checkSource(FieldValue source, ProjectedVolumeSourceField projected) {
     switch (source) {
       case SecretProjectionField secret -> keys(secret.name(), secret.itemsField());
       case ConfigMapProjectionField map -> keys(map.name(), map.itemsField());
       case DownwardAPIProjectionField downward -> downwardFiles(downward, downward.itemsField());
       case ServiceAccountTokenProjectionField token ->
-          token(token, token.pathField().shownAs(projected.misspelled("path")));
+          token(token, token.pathField().shownAs(projected.pseudoField("path")));
       case ClusterTrustBundleProjectionField bundle -> Values.requiredText(bundle.pathField());
       default -> { } // the server drops podCertificate, whose feature is off
     }

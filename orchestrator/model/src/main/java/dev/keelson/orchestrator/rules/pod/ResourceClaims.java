@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class ResourceClaims {
   private ResourceClaims() {}
 
-  static void ofPod(ListField<PodResourceClaimField> claims) {
+  static void checkPod(ListField<PodResourceClaimField> claims) {
     var names = new HashSet<String>();
     for (var claim : claims) {
       var name = claim.name();
@@ -33,24 +33,24 @@ final class ResourceClaims {
       var sources = Stream.of(claim.resourceClaimName(), claim.resourceClaimTemplateName())
           .filter(FieldValue::present).toList();
       if (sources.size() > 1) {
-        claim.invalid(shown(claim),
+        claim.invalid(asInternalType(claim),
             "at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified");
       } else if (sources.isEmpty()) {
-        claim.invalid(shown(claim), "must specify one of: `resourceClaimName`, `resourceClaimTemplateName`");
+        claim.invalid(asInternalType(claim), "must specify one of: `resourceClaimName`, `resourceClaimTemplateName`");
       }
       sources.forEach(Values::subdomain);
     }
   }
 
   /** Returns the claim with the field names of Kubernetes' internal type. */
-  private static JsonNode shown(PodResourceClaimField claim) {
+  private static JsonNode asInternalType(PodResourceClaimField claim) {
     return JsonNodeFactory.instance.objectNode().put("Name", claim.name().text())
         .put("ResourceClaimName", claim.resourceClaimName().node().textValue())
         .put("ResourceClaimTemplateName", claim.resourceClaimTemplateName().node().textValue());
   }
 
   /** A container uses a claim either whole or by some of its requests. */
-  static void ofContainer(ListField<ResourceClaimField> claims, ListField<PodResourceClaimField> podClaims) {
+  static void checkContainer(ListField<ResourceClaimField> claims, ListField<PodResourceClaimField> podClaims) {
     if (claims.blank()) {
       return;
     }
@@ -83,7 +83,7 @@ final class ResourceClaims {
     }
   }
 
-  static void ofStatus(ListField<PodResourceClaimStatusField> statuses, ListField<PodResourceClaimField> podClaims) {
+  static void checkStatus(ListField<PodResourceClaimStatusField> statuses, ListField<PodResourceClaimField> podClaims) {
     var known = names(podClaims);
     var seen = new HashSet<String>();
     for (var status : statuses) {

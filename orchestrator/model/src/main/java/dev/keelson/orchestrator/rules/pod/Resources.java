@@ -23,13 +23,13 @@ import java.util.stream.Stream;
 
 /** Validates the requests and limits of containers and pods. */
 final class Resources {
-  private static final Set<String> OF_PODS = Set.of("cpu", "memory");
+  private static final Set<String> CPU_AND_MEMORY = Set.of("cpu", "memory");
 
   private Resources() {}
 
   static void container(ResourceRequirementsField resources, ListField<PodResourceClaimField> podClaims) {
     requirements(resources, Amounts::containerResource);
-    ResourceClaims.ofContainer(resources.claims(), podClaims);
+    ResourceClaims.checkContainer(resources.claims(), podClaims);
   }
 
   private static void requirements(ResourceRequirementsField resources, BiConsumer<String, FieldValue> names) {
@@ -54,23 +54,23 @@ final class Resources {
 
   private static boolean isMultiple(FieldValue amount, String hugePages) {
     var size = Amounts.of(amount.with(TextNode.valueOf(hugePages.substring("hugepages-".length()))));
-    var asked = Amounts.of(amount);
-    return size.isEmpty() || asked.isEmpty() || size.get().amount().signum() <= 0
-        || (asked.get().amount().remainder(size.get().amount()).compareTo(BigDecimal.ZERO) == 0);
+    var quantity = Amounts.of(amount);
+    return size.isEmpty() || quantity.isEmpty() || size.get().amount().signum() <= 0
+        || (quantity.get().amount().remainder(size.get().amount()).compareTo(BigDecimal.ZERO) == 0);
   }
 
   private static void withinLimit(String name, ResourceRequirementsField resources) {
     var requests = resources.requests();
     var limit = resources.limits().key(name);
-    var shared = Amounts.mayBeOvercommitted(name);
+    var overcommit = Amounts.mayBeOvercommitted(name);
     if (!limit.present()) {
-      if (!shared) {
+      if (!overcommit) {
         resources.limits().required("Limit must be set for non overcommitable resources");
       }
       return;
     }
     var order = Amounts.compare(requests.key(name), limit);
-    if (order != 0 && !shared) {
+    if (order != 0 && !overcommit) {
       requests.invalid(requests.key(name).text(), "must be equal to " + name + " limit of " + limit.text());
     } else if (order > 0) {
       requests.invalid(requests.key(name).text(),
@@ -80,7 +80,7 @@ final class Resources {
 
   private static void hugePages(ResourceRequirementsField resources) {
     var names = Stream.of(resources.limits(), resources.requests()).flatMap(list -> list.keys().stream()).toList();
-    if (names.stream().anyMatch(Amounts::isHugePages) && names.stream().noneMatch(OF_PODS::contains)) {
+    if (names.stream().anyMatch(Amounts::isHugePages) && names.stream().noneMatch(CPU_AND_MEMORY::contains)) {
       resources.forbidden("HugePages require cpu or memory");
     }
   }
@@ -95,11 +95,12 @@ final class Resources {
         resources.claims().forbidden("claims may not be set for Resources at pod-level");
       }
       requirements(resources, Resources::podResource);
-      ResourceClaims.ofContainer(resources.claims(), spec.resourceClaims());
+      ResourceClaims.checkContainer(resources.claims(), spec.resourceClaims());
       try {
         coverContainers(spec);
       } catch (InvalidValue _) {
-        resources.invalidWhole("cannot be compared with the containers' resources, which are not all quantities");
+        resources.invalidWithoutValue(
+            "cannot be compared with the containers' resources, which are not all quantities");
       }
     }
     var overhead = spec.overhead();
@@ -115,11 +116,11 @@ final class Resources {
     requirements(ResourceRequirementsField.of(amounts.with(resources.json())), Amounts::containerResource);
   }
 
-  private static void podResource(String name, FieldValue place) {
-    int errors = place.errorCount();
-    Amounts.resource(name, place);
-    if (place.errorCount() == errors && !OF_PODS.contains(name) && !Amounts.isHugePages(name)) {
-      place.with(TextNode.valueOf(name)).unsupported(Set.of("cpu", "hugepages-", "memory"));
+  private static void podResource(String name, FieldValue field) {
+    int errors = field.errorCount();
+    Amounts.resource(name, field);
+    if (field.errorCount() == errors && !CPU_AND_MEMORY.contains(name) && !Amounts.isHugePages(name)) {
+      field.with(TextNode.valueOf(name)).unsupported(Set.of("cpu", "hugepages-", "memory"));
     }
   }
 
@@ -134,10 +135,10 @@ final class Resources {
     for (int i = 0; i < containers.size(); i++) {
       var limits = containers.at(i).resources().limits();
       for (var name : limits.keys()) {
-        var ofPod = resources.limits().key(name);
-        if (ofPod.present() && Amounts.compare(limits.key(name), ofPod) > 0) {
-          resources.misspelled("containers").at(i).key(name).misspelled("limits")
-              .invalid(limits.key(name).text(), "must be less than or equal to pod limits of " + ofPod.text());
+        var podLimit = resources.limits().key(name);
+        if (podLimit.present() && Amounts.compare(limits.key(name), podLimit) > 0) {
+          resources.pseudoField("containers").at(i).key(name).pseudoField("limits")
+              .invalid(limits.key(name).text(), "must be less than or equal to pod limits of " + podLimit.text());
         }
       }
     }
@@ -149,14 +150,14 @@ final class Resources {
     }
   }
 
-  static void resizing(ListField<ContainerResizePolicyField> policies, FieldValue podRestartPolicy) {
+  static void resizePolicies(ListField<ContainerResizePolicyField> policies, FieldValue podRestartPolicy) {
     var names = new HashSet<String>();
     for (var policy : policies) {
       var resource = policy.resourceName();
       if (!names.add(resource.text())) {
         policy.with(resource.node()).duplicate();
       }
-      Values.oneOf(policies.with(resource.node()), OF_PODS);
+      Values.oneOf(policies.with(resource.node()), CPU_AND_MEMORY);
       var restart = policies.with(policy.restartPolicy().node());
       Values.oneOf(restart, Set.of("NotRequired", "RestartContainer"));
       if (podRestartPolicy.is("Never") && !restart.is("NotRequired")) {

@@ -69,7 +69,7 @@ public final class Scheduling {
     }
     Values.qualifiedName(requirement.key());
     if (strict) {
-      values.forEach(value -> value.invalid(Labels.value(value.text())));
+      values.forEach(value -> value.invalid(Labels.valueErrors(value.text())));
     }
   }
 
@@ -81,7 +81,7 @@ public final class Scheduling {
       values.required("must be only one value when `operator` is 'In' or 'NotIn' for node field selector");
     }
     if (requirement.key().is("metadata.name")) {
-      values.forEach(value -> value.invalid(Names.subdomain(value.text())));
+      values.forEach(value -> value.invalid(Names.subdomainErrors(value.text())));
     } else {
       requirement.key().invalid("not a valid field selector key");
     }
@@ -99,7 +99,8 @@ public final class Scheduling {
     LabelSelectors.check(term.labelSelector());
     LabelSelectors.check(term.namespaceSelector());
     for (var namespace : term.namespaces()) {
-      Names.label(namespace.text()).forEach(problem -> term.misspelled("namespace").invalid(namespace.text(), problem));
+      Names.labelErrors(namespace.text())
+          .forEach(problem -> term.pseudoField("namespace").invalid(namespace.text(), problem));
     }
     if (term.topologyKey().blank()) {
       term.topologyKey().required("can not be empty");
@@ -134,7 +135,7 @@ public final class Scheduling {
   private static void operator(FieldValue operator, String value) {
     switch (operator.text()) {
       case "", "Equal" -> {
-        var problems = Labels.value(value);
+        var problems = Labels.valueErrors(value);
         if (!problems.isEmpty()) {
           operator.invalid(value, String.join(";", problems));
         }
@@ -162,7 +163,7 @@ public final class Scheduling {
       Values.supported(action, Set.of("DoNotSchedule", "ScheduleAnyway"));
       var earlier = latest.put(key.text() + ", " + action.text(), constraint);
       if (earlier != null) {
-        constraint.shownAs(earlier).misspelled("{topologyKey, whenUnsatisfiable}").duplicate(
+        constraint.shownAs(earlier).pseudoField("{topologyKey, whenUnsatisfiable}").duplicate(
             JsonNodeFactory.instance.textNode("{" + key.text() + ", " + action.text() + "}"));
       }
       minDomains(constraint, action);
@@ -186,7 +187,7 @@ public final class Scheduling {
     var names = new HashSet<String>();
     for (var gate : gates) {
       var name = gate.name().text();
-      Labels.key(name).forEach(problem -> gate.invalid(name, problem));
+      Labels.keyErrors(name).forEach(problem -> gate.invalid(name, problem));
       if (!names.add(name)) {
         gate.with(gate.name().node()).duplicate();
       }

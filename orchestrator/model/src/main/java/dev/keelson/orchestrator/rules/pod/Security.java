@@ -27,10 +27,10 @@ final class Security {
 
   static void pod(PodSpecField spec) {
     var context = spec.securityContext();
-    List.of(context.fsGroup(), context.runAsUser(), context.runAsGroup()).forEach(Values::accountId);
-    context.supplementalGroups().forEach(Values::accountId);
+    List.of(context.fsGroup(), context.runAsUser(), context.runAsGroup()).forEach(Values::userOrGroupId);
+    context.supplementalGroups().forEach(Values::userOrGroupId);
     if (spec.shareProcessNamespace().flag() && spec.hostPID().flag()) {
-      context.misspelled("shareProcessNamespace").with(spec.shareProcessNamespace().node())
+      context.pseudoField("shareProcessNamespace").with(spec.shareProcessNamespace().node())
           .invalid("ShareProcessNamespace and HostPID cannot both be enabled");
     }
     sysctls(spec);
@@ -48,8 +48,8 @@ final class Security {
       return;
     }
     var why = "when `hostUsers` is false";
-    Stream.of(spec.hostNetwork(), spec.misspelled("HostPID").with(spec.hostPID().node()),
-            spec.misspelled("HostIPC").with(spec.hostIPC().node()))
+    Stream.of(spec.hostNetwork(), spec.pseudoField("HostPID").with(spec.hostPID().node()),
+            spec.pseudoField("HostIPC").with(spec.hostIPC().node()))
         .filter(FieldValue::flag).forEach(field -> field.forbidden(why));
     Containers.all(spec).stream().map(container -> container.volumeDevices()).filter(devices -> !devices.blank())
         .forEach(devices -> devices.forbidden(why));
@@ -64,8 +64,8 @@ final class Security {
   }
 
   static void container(SecurityContextField context) {
-    Values.accountId(context.runAsUser());
-    Values.accountId(context.runAsGroup());
+    Values.userOrGroupId(context.runAsUser());
+    Values.userOrGroupId(context.runAsGroup());
     profiles(context.seccompProfile(), context.appArmorProfile());
     Values.supportedIfPresent(context.procMount(), Set.of("Default", "Unmasked"));
     var escalation = context.allowPrivilegeEscalation();
@@ -90,13 +90,13 @@ final class Security {
       } else if (!names.add(name.text())) {
         name.duplicate();
       }
-      notOfHost(name, NETWORK_SYSCTLS, spec.hostNetwork());
-      notOfHost(name, IPC_SYSCTLS, spec.hostIPC());
+      notInHostNamespace(name, NETWORK_SYSCTLS, spec.hostNetwork());
+      notInHostNamespace(name, IPC_SYSCTLS, spec.hostIPC());
     }
   }
 
   /** @param host the field that gives the pod the host's namespace, which these sysctls would then change */
-  private static void notOfHost(FieldValue name, Pattern sysctls, FieldValue host) {
+  private static void notInHostNamespace(FieldValue name, Pattern sysctls, FieldValue host) {
     if (!host.legacyRules() && host.flag() && sysctls.matcher(name.text()).matches()) {
       name.invalid("may not be specified when '" + host.fieldName() + "' is true");
     }

@@ -17,8 +17,9 @@ import java.util.stream.Stream;
 public final class VolumeClaims {
   public static final Set<String> VOLUME_MODES = Set.of("Block", "Filesystem");
 
-  private static final String ONE_POD = "ReadWriteOncePod";
-  private static final Set<String> MODES = Set.of("ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", ONE_POD);
+  private static final String READ_WRITE_ONCE_POD = "ReadWriteOncePod";
+  private static final Set<String> MODES = Set.of("ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce",
+      READ_WRITE_ONCE_POD);
 
   private VolumeClaims() {}
 
@@ -58,7 +59,7 @@ public final class VolumeClaims {
       }
     });
     var known = Values.texts(modes).stream().filter(MODES::contains).distinct().toList();
-    if (known.size() > 1 && known.contains(ONE_POD)) {
+    if (known.size() > 1 && known.contains(READ_WRITE_ONCE_POD)) {
       modes.forbidden("may not use ReadWriteOncePod with other access modes");
     }
   }

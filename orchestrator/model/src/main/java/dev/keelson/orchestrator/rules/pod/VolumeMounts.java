@@ -64,9 +64,9 @@ final class VolumeMounts {
     return paths;
   }
 
-  private static void subPaths(VolumeMountField mount, boolean ofImage) {
+  private static void subPaths(VolumeMountField mount, boolean isImage) {
     for (var path : List.of(mount.subPath(), mount.subPathExpr())) {
-      if (!path.blank() && ofImage && !mount.release().atLeast(Release.V1_33)) {
+      if (!path.blank() && isImage && !mount.release().atLeast(Release.V1_33)) {
         path.invalid("not allowed in image volume sources");
       } else if (!path.blank()) {
         Paths.descending(path);

@@ -40,7 +40,7 @@ final class Volumes {
   private Volumes() {}
 
   /** Checks the volumes, and returns the valid ones, which containers may mount. */
-  static VolumeNames check(ListField<VolumeField> volumes, boolean ofPod) {
+  static VolumeNames check(ListField<VolumeField> volumes, boolean isPod) {
     var names = new HashSet<String>();
     var blocks = new HashSet<String>();
     var images = new HashSet<String>();
@@ -63,7 +63,7 @@ final class Volumes {
       }
       if (volume.image().present()) {
         images.add(name.text());
-        if (ofPod) {
+        if (isPod) {
           Values.requiredText(volume.image().reference()); // a webhook may add it to a template's pods
         }
       }
@@ -83,7 +83,7 @@ final class Volumes {
       var name = volume.name();
       if (volume.ephemeral().present() && !name.blank() && types(volume).getFirst().equals(Volume.EPHEMERAL_FIELD)) {
         var claim = pod + "-" + name.text();
-        Names.subdomain(claim).forEach(problem -> name.invalid("PVC name \"" + claim + "\": " + problem));
+        Names.subdomainErrors(claim).forEach(problem -> name.invalid("PVC name \"" + claim + "\": " + problem));
       }
     }
   }
@@ -99,7 +99,7 @@ final class Volumes {
       return;
     }
     sources.stream().skip(1)
-        .map(other -> volume.at(other).shownAs(volume.misspelled(MISSPELLED.getOrDefault(other, other))))
+        .map(other -> volume.at(other).shownAs(volume.pseudoField(MISSPELLED.getOrDefault(other, other))))
         .forEach(other -> other.forbidden("may not specify more than 1 volume type"));
     source(volume, sources.getFirst());
   }
@@ -179,7 +179,7 @@ final class Volumes {
     DriverNames.check(source.driver());
     var secret = source.nodePublishSecretRef();
     if (!secret.name().blank()) {
-      Values.subdomain(secret.name().shownAs(source.misspelled("name")));
+      Values.subdomain(secret.name().shownAs(source.pseudoField("name")));
     } else if (secret.present()) {
       secret.name().required("");
     }

@@ -18,15 +18,15 @@ final class WindowsOptions {
     if (spec.legacyRules()) {
       return;
     }
-    var ofPod = spec.securityContext().windowsOptions();
-    credentials(ofPod);
+    var podOptions = spec.securityContext().windowsOptions();
+    credentials(podOptions);
     var containers = Containers.all(spec);
     int hostProcesses = 0;
     for (var container : containers) {
       var options = container.securityContext().windowsOptions();
       credentials(options);
       var own = options.hostProcess();
-      var inherited = ofPod.hostProcess();
+      var inherited = podOptions.hostProcess();
       if (own.present() && inherited.present() && own.flag() != inherited.flag()) {
         own.invalid("pod hostProcess value must be identical if both are specified, was " + inherited.flag());
       }

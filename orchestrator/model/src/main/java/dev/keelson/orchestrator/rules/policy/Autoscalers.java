@@ -37,7 +37,7 @@ final class Autoscalers {
     rules(spec.behavior().scaleDown());
   }
 
-  static void statusChanged(HorizontalPodAutoscalerField autoscaler, HorizontalPodAutoscalerField old) {
+  static void validateStatusUpdate(HorizontalPodAutoscalerField autoscaler, HorizontalPodAutoscalerField old) {
     if (!autoscaler.legacyRules()) {
       Values.notNegative(autoscaler.status().currentReplicas());
       Values.notNegative(autoscaler.status().desiredReplicas());

@@ -47,7 +47,7 @@ final class Metrics {
     if (name.blank()) {
       name.required(ifBlank);
     } else {
-      name.invalid(Names.pathSegment(name.text()));
+      name.invalid(Names.pathSegmentErrors(name.text()));
     }
   }
 
@@ -75,21 +75,21 @@ final class Metrics {
 
   private static void source(FieldValue source) {
     switch (source) {
-      case ObjectMetricSourceField object -> named(object.metric(), object.target(), _ -> object(object));
-      case ExternalMetricSourceField external -> named(external.metric(), external.target(), Metrics::external);
-      case PodsMetricSourceField pods -> named(pods.metric(), pods.target(), Metrics::pods);
+      case ObjectMetricSourceField object -> namedMetric(object.metric(), object.target(), _ -> object(object));
+      case ExternalMetricSourceField external -> namedMetric(external.metric(), external.target(), Metrics::external);
+      case PodsMetricSourceField pods -> namedMetric(pods.metric(), pods.target(), Metrics::pods);
       case ResourceMetricSourceField resource -> resource(resource.name(), resource.target());
       case ContainerResourceMetricSourceField container -> containerResource(container);
       default -> { }
     }
   }
 
-  private static void named(
-      MetricIdentifierField metric, MetricTargetField target, Check<MetricTargetField> newerCheck) {
+  private static void namedMetric(
+      MetricIdentifierField metric, MetricTargetField target, Check<MetricTargetField> nonLegacyCheck) {
     pathSegment(metric.name(), "must specify a metric name");
     target(target);
     if (!target.legacyRules()) {
-      newerCheck.on(target);
+      nonLegacyCheck.on(target);
     }
   }
 
@@ -119,11 +119,11 @@ final class Metrics {
       name.required("must specify a resource name");
     }
     target(target);
-    var share = target.averageUtilization();
+    var utilization = target.averageUtilization();
     var amount = target.averageValue();
-    if (!target.legacyRules() && !share.present() && !amount.present()) {
-      share.required("must set either a target raw value or a target utilization");
-    } else if (!target.legacyRules() && share.present() && amount.present()) {
+    if (!target.legacyRules() && !utilization.present() && !amount.present()) {
+      utilization.required("must set either a target raw value or a target utilization");
+    } else if (!target.legacyRules() && utilization.present() && amount.present()) {
       amount.forbidden("may not set both a target raw value and a target utilization");
     }
   }

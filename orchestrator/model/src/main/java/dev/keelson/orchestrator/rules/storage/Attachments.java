@@ -16,7 +16,7 @@ final class Attachments {
 
   private Attachments() {}
 
-  static void created(VolumeAttachmentField attachment) {
+  static void validateCreate(VolumeAttachmentField attachment) {
     var spec = attachment.spec();
     DriverNames.check(spec.attacher());
     var volume = spec.source().persistentVolumeName();
@@ -26,7 +26,7 @@ final class Attachments {
     check(spec);
   }
 
-  static void changed(VolumeAttachmentField attachment, VolumeAttachmentField old) {
+  static void validateUpdate(VolumeAttachmentField attachment, VolumeAttachmentField old) {
     var spec = attachment.spec();
     if (spec.legacyRules()) {
       DriverNames.check(spec.attacher());

@@ -20,12 +20,12 @@ final class Claims {
 
   private Claims() {}
 
-  static void changed(PersistentVolumeClaimField claim, PersistentVolumeClaimField old) {
+  static void validateUpdate(PersistentVolumeClaimField claim, PersistentVolumeClaimField old) {
     var spec = claim.spec();
     var before = old.spec();
     VolumeClaims.spec(spec, !spec.legacyRules()
         && !before.dataSource().apiGroup().present() && !before.dataSourceRef().apiGroup().present());
-    annotationChanged(claim, old);
+    checkClassAnnotation(claim, old);
     if (!spec.view().isPresent() || !before.view().isPresent()) {
       return;
     }
@@ -38,7 +38,7 @@ final class Claims {
         .forEach(field -> List.of(left, right).forEach(copy -> copy.tree().remove(field.fieldName())));
     if (old.status().phase().is("Bound")) {
       if (spec.resources().requests().present()) { // removing all requests is no resize
-        List.of(left, right).forEach(Claims::withoutSize);
+        List.of(left, right).forEach(Claims::removeSize);
       }
       List.of(left, right).forEach(PersistentVolumeClaimSpec::removeVolumeAttributesClassName);
     }
@@ -51,12 +51,12 @@ final class Claims {
         && !mayShrinkTo(size, old.status().capacity().dottedKey("storage"))) {
       size.forbidden("field can not be less than status.capacity");
     }
-    Values.unchanged(spec.volumeMode().shownAs(claim.misspelled("volumeMode")), before.volumeMode());
-    VolumeAttributes.ofChangedClaim(claim, old);
+    Values.unchanged(spec.volumeMode().shownAs(claim.pseudoField("volumeMode")), before.volumeMode());
+    VolumeAttributes.checkClaimUpdate(claim, old);
   }
 
   /** The annotation may be removed only by the update that moves its value to the spec. */
-  private static void annotationChanged(PersistentVolumeClaimField claim, PersistentVolumeClaimField old) {
+  private static void checkClassAnnotation(PersistentVolumeClaimField claim, PersistentVolumeClaimField old) {
     var annotation = classAnnotation(claim);
     var stored = classAnnotation(old).text();
     boolean moved = !annotation.present() && !old.spec().storageClassName().present()
@@ -81,7 +81,7 @@ final class Claims {
         ? Amounts.compare(size, capacity) >= 0 : Amounts.compare(size.orZero(), capacity.orZero()) > 0;
   }
 
-  static void statusChanged(PersistentVolumeClaimField claim, PersistentVolumeClaimField old) {
+  static void validateStatusUpdate(PersistentVolumeClaimField claim, PersistentVolumeClaimField old) {
     if (claim.legacyRules()) {
       return;
     }
@@ -117,7 +117,7 @@ final class Claims {
     }
   }
 
-  private static void withoutSize(PersistentVolumeClaimSpec spec) {
+  private static void removeSize(PersistentVolumeClaimSpec spec) {
     spec.resources().requests().texts().remove("storage");
   }
 }

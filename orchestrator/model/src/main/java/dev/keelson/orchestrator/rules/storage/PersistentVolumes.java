@@ -35,7 +35,7 @@ final class PersistentVolumes {
       Values.subdomain(spec.storageClassName());
     }
     Values.supportedIfPresent(spec.volumeMode(), VolumeClaims.VOLUME_MODES);
-    VolumeAttributes.ofVolume(spec);
+    VolumeAttributes.checkVolume(spec);
   }
 
   private static void capacity(FieldValue capacity) {
@@ -65,7 +65,7 @@ final class PersistentVolumes {
         .removeNodeAffinity().removeVolumeAttributesClassName();
   }
 
-  static void changed(PersistentVolumeField volume, PersistentVolumeField old) {
+  static void validateUpdate(PersistentVolumeField volume, PersistentVolumeField old) {
     var spec = volume.spec();
     var before = old.spec();
     boolean moves = commitsTransfer(volume.view(), old.view());
@@ -79,14 +79,14 @@ final class PersistentVolumes {
         left.editLocal().setPath(right.local().path());
       }
       if (!spec.with(left.json()).sameAs(before.with(right.json()))) {
-        spec.misspelled("persistentvolumesource").forbidden("spec.persistentvolumesource is immutable after creation\n"
+        spec.pseudoField("persistentvolumesource").forbidden("spec.persistentvolumesource is immutable after creation\n"
             + Difference.of(right.json(), left.json()));
       }
     }
-    Values.unchanged(spec.volumeMode().shownAs(volume.misspelled("volumeMode")), before.volumeMode());
-    VolumeAttributes.ofChangedVolume(spec, before);
+    Values.unchanged(spec.volumeMode().shownAs(volume.pseudoField("volumeMode")), before.volumeMode());
+    VolumeAttributes.checkVolumeUpdate(spec, before);
     if (!moves) {
-      VolumeAffinity.changed(volume, old);
+      VolumeAffinity.validateUpdate(volume, old);
     }
   }
 

@@ -78,7 +78,7 @@ final class StorageClasses {
     }
   }
 
-  static void changed(StorageClassField storageClass, StorageClassField old) {
+  static void validateUpdate(StorageClassField storageClass, StorageClassField old) {
     forbidUpdates(old, storageClass.parameters(), storageClass.provisioner(), storageClass.reclaimPolicy());
     Values.unchanged(storageClass.volumeBindingMode(), old.volumeBindingMode());
   }
@@ -101,7 +101,7 @@ final class StorageClasses {
     Values.supportedIfPresent(spec.fsGroupPolicy(), FS_GROUP_POLICIES);
     var modes = spec.volumeLifecycleModes();
     modes.forEach(mode -> Values.supported(mode.shownAs(modes), List.of("Persistent", "Ephemeral")));
-    newerDriverFields(spec);
+    gatedDriverFields(spec);
     if (!spec.legacyRules()) {
       tokenRequests(spec.tokenRequests());
     }
@@ -121,13 +121,13 @@ final class StorageClasses {
     }
   }
 
-  static void driverChanged(CSIDriverField driver, CSIDriverField old) {
+  static void validateDriverUpdate(CSIDriverField driver, CSIDriverField old) {
     var spec = driver.spec();
-    Values.unchanged(spec.attachRequired().shownAs(spec.misspelled("attachedRequired")), old.spec().attachRequired());
+    Values.unchanged(spec.attachRequired().shownAs(spec.pseudoField("attachedRequired")), old.spec().attachRequired());
     Values.unchanged(spec.volumeLifecycleModes(), old.spec().volumeLifecycleModes());
   }
 
-  private static void newerDriverFields(CSIDriverSpecField spec) {
+  private static void gatedDriverFields(CSIDriverSpecField spec) {
     var period = spec.nodeAllocatableUpdatePeriodSeconds();
     if (spec.enabled(Feature.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT) && period.present()
         && period.number() < UPDATE_PERIOD_SECONDS_MIN) {
@@ -162,22 +162,22 @@ final class StorageClasses {
   }
 
   /** Allows adding and removing drivers, but not changing them. */
-  static void nodeChanged(CSINodeField node, CSINodeField old) {
+  static void validateNodeUpdate(CSINodeField node, CSINodeField old) {
     if (node.legacyRules()) {
       return;
     }
     var stored = new HashMap<String, JsonNode>();
-    old.spec().drivers().forEach(driver -> stored.put(driver.name().text(), fixedPart(driver)));
+    old.spec().drivers().forEach(driver -> stored.put(driver.name().text(), immutablePart(driver)));
     var drivers = node.spec().drivers();
     for (var driver : drivers) {
       var before = stored.get(driver.name().text());
-      if (before != null && !driver.with(fixedPart(driver)).sameAs(driver.with(before))) {
+      if (before != null && !driver.with(immutablePart(driver)).sameAs(driver.with(before))) {
         drivers.invalid(driver.node(), Values.IMMUTABLE);
       }
     }
   }
 
-  private static JsonNode fixedPart(CSINodeDriverField driver) {
+  private static JsonNode immutablePart(CSINodeDriverField driver) {
     return driver.enabled(Feature.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT) && driver.view().isPresent()
         ? driver.view().copy().removeAllocatable().json() : driver.node();
   }

@@ -18,22 +18,23 @@ import dev.keelson.orchestrator.rules.pod.VolumeClaims;
 /** The rules of volumes, claims, classes and drivers. */
 public final class StorageRules {
   public static final KindRules<?> PERSISTENT_VOLUME =
-      KindRules.of(PersistentVolumeField::of, PersistentVolumes::check, PersistentVolumes::changed)
+      KindRules.of(PersistentVolumeField::of, PersistentVolumes::check, PersistentVolumes::validateUpdate)
           .with(PREFIX_RECHECKED);
   public static final KindRules<?> PERSISTENT_VOLUME_CLAIM =
       KindRules.of(PersistentVolumeClaimField::of, VolumeClaims::check)
-          .changing(Claims::changed).status(Claims::statusChanged).with(PREFIX_RECHECKED);
+          .withUpdateCheck(Claims::validateUpdate).status(Claims::validateStatusUpdate).with(PREFIX_RECHECKED);
   public static final KindRules<?> STORAGE_CLASS =
-      KindRules.of(StorageClassField::of, StorageClasses::check, StorageClasses::changed).with(PREFIX_RECHECKED);
+      KindRules.of(StorageClassField::of, StorageClasses::check, StorageClasses::validateUpdate).with(PREFIX_RECHECKED);
   public static final KindRules<?> VOLUME_ATTRIBUTES_CLASS =
-      KindRules.of(VolumeAttributesClassField::of, VolumeAttributes::check, VolumeAttributes::changed)
+      KindRules.of(VolumeAttributesClassField::of, VolumeAttributes::check, VolumeAttributes::validateUpdate)
           .with(PREFIX_RECHECKED);
-  public static final KindRules<?> VOLUME_ATTACHMENT = KindRules.of(VolumeAttachmentField::of, Attachments::created)
-      .changing(Attachments::changed).with(PREFIX_RECHECKED).with(STATUS_RECHECKS_PREFIX);
+  public static final KindRules<?> VOLUME_ATTACHMENT = KindRules.of(VolumeAttachmentField::of,
+      Attachments::validateCreate)
+      .withUpdateCheck(Attachments::validateUpdate).with(PREFIX_RECHECKED).with(STATUS_RECHECKS_PREFIX);
   public static final KindRules<?> CSI_DRIVER =
-      KindRules.of(CSIDriverField::of, StorageClasses::driver, StorageClasses::driverChanged);
+      KindRules.of(CSIDriverField::of, StorageClasses::driver, StorageClasses::validateDriverUpdate);
   public static final KindRules<?> CSI_NODE =
-      KindRules.of(CSINodeField::of, StorageClasses::node, StorageClasses::nodeChanged).with(PREFIX_RECHECKED);
+      KindRules.of(CSINodeField::of, StorageClasses::node, StorageClasses::validateNodeUpdate).with(PREFIX_RECHECKED);
   public static final KindRules<?> CSI_STORAGE_CAPACITY =
       KindRules.of(CSIStorageCapacityField::of, StorageClasses::capacity,
               (capacity, old) -> Values.unchangedFields(old, capacity.nodeTopology(), capacity.storageClassName()))

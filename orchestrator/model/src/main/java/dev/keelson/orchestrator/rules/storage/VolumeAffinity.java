@@ -11,11 +11,11 @@ import java.util.List;
 final class VolumeAffinity {
   private VolumeAffinity() {}
 
-  static void changed(PersistentVolumeField volume, PersistentVolumeField old) {
+  static void validateUpdate(PersistentVolumeField volume, PersistentVolumeField old) {
     var affinity = volume.spec().nodeAffinity();
     var before = old.spec().nodeAffinity();
     if (before.present()) {
-      Values.unchanged(affinity.shownAs(volume.misspelled("nodeAffinity")),
+      Values.unchanged(affinity.shownAs(volume.pseudoField("nodeAffinity")),
           before.with(renamed(before.view(), requirements(affinity.view())).json()),
           "field is immutable, except for updating from beta label to GA");
     }

@@ -36,12 +36,12 @@ final class VolumeAttributes {
     }
   }
 
-  static void changed(VolumeAttributesClassField attributes, VolumeAttributesClassField old) {
+  static void validateUpdate(VolumeAttributesClassField attributes, VolumeAttributesClassField old) {
     StorageClasses.forbidUpdates(old, attributes.driverName(), attributes.parameters());
   }
 
   /** Allows removing the class only while none has been applied. */
-  static void ofChangedClaim(PersistentVolumeClaimField claim, PersistentVolumeClaimField old) {
+  static void checkClaimUpdate(PersistentVolumeClaimField claim, PersistentVolumeClaimField old) {
     var name = claim.spec().volumeAttributesClassName();
     if (name.blank() && !name.node().equals(old.spec().volumeAttributesClassName().node())
         && old.status().currentVolumeAttributesClassName().present()) {
@@ -50,7 +50,7 @@ final class VolumeAttributes {
     }
   }
 
-  static void ofVolume(PersistentVolumeSpecField spec) {
+  static void checkVolume(PersistentVolumeSpecField spec) {
     var name = spec.volumeAttributesClassName();
     if (!name.present()) {
       return;
@@ -65,7 +65,7 @@ final class VolumeAttributes {
     }
   }
 
-  static void ofChangedVolume(PersistentVolumeSpecField spec, PersistentVolumeSpecField before) {
+  static void checkVolumeUpdate(PersistentVolumeSpecField spec, PersistentVolumeSpecField before) {
     if (before.volumeAttributesClassName().present() && !spec.volumeAttributesClassName().present()) {
       spec.volumeAttributesClassName().forbidden("update from non-nil value to nil is forbidden");
     }

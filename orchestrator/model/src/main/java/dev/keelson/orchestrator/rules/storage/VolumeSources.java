@@ -40,7 +40,7 @@ final class VolumeSources {
       if (other instanceof FlexPersistentVolumeSourceField && !spec.legacyRules()) {
         PodRules.volumeSource(spec, other.fieldName()); // Kubernetes validates this one instead of reporting it
       } else {
-        (other instanceof CephFSPersistentVolumeSourceField ? spec.misspelled("cephFS") : other)
+        (other instanceof CephFSPersistentVolumeSourceField ? spec.pseudoField("cephFS") : other)
             .forbidden("may not specify more than 1 volume type");
       }
     }
@@ -73,7 +73,7 @@ final class VolumeSources {
     if (source instanceof ISCSIPersistentVolumeSourceField) {
       var iscsi = ISCSIVolumeSourceField.of(source);
       iscsi(iscsi);
-      InTreeVolumes.iscsiInterface(iscsi, volumeName, iscsi.targetPortal().shownAs(iscsi.misspelled("targetportal")));
+      InTreeVolumes.iscsiInterface(iscsi, volumeName, iscsi.targetPortal().shownAs(iscsi.pseudoField("targetportal")));
       return;
     }
     PodRules.volumeSource(spec, source.fieldName());

@@ -17,7 +17,7 @@ final class CronJobs {
 
   private CronJobs() {}
 
-  static void created(CronJobField cronJob) {
+  static void validateCreate(CronJobField cronJob) {
     check(cronJob);
     var name = cronJob.metadata().name();
     if (name.text().length() > NAME_CHARACTERS_MAX) {
@@ -45,8 +45,8 @@ final class CronJobs {
     }
     try {
       CronSchedule.parse(schedule.text());
-    } catch (InvalidValue wrong) {
-      schedule.invalid(wrong.text());
+    } catch (InvalidValue e) {
+      schedule.invalid(e.text());
     }
     if (schedule.text().contains("TZ")) {
       schedule.invalid("cannot use TZ or CRON_TZ in schedule, use timeZone field instead");

@@ -15,8 +15,8 @@ final class DaemonSets {
   static void check(DaemonSetField set) {
     var spec = set.spec();
     Templates.selector(spec.selector(), "daemonset");
-    Templates.matched(spec.selector(), spec.template());
-    Templates.serving(spec.template(), "DaemonSet");
+    Templates.checkMatch(spec.selector(), spec.template());
+    Templates.checkLongRunning(spec.template(), "DaemonSet");
     Values.notNegative(spec.minReadySeconds());
     strategy(spec.updateStrategy());
     Values.notNegative(spec.revisionHistoryLimit());
@@ -40,8 +40,8 @@ final class DaemonSets {
     var surge = rolling.maxSurge();
     PercentOrCount.check(unavailable);
     PercentOrCount.check(surge);
-    PercentOrCount.notOverAll(unavailable);
-    PercentOrCount.notOverAll(surge);
+    PercentOrCount.atMost100Percent(unavailable);
+    PercentOrCount.atMost100Percent(surge);
     if (PercentOrCount.isZero(unavailable) && PercentOrCount.isZero(surge)) {
       unavailable.required("cannot be 0 when maxSurge is 0");
     } else if (!PercentOrCount.isZero(unavailable) && !PercentOrCount.isZero(surge)) {
@@ -49,12 +49,12 @@ final class DaemonSets {
     }
   }
 
-  static void changed(DaemonSetField set, DaemonSetField old) {
+  static void validateUpdate(DaemonSetField set, DaemonSetField old) {
     check(set);
     Values.unchanged(set.spec().selector(), old.spec().selector());
   }
 
-  static void statusChanged(DaemonSetField set, DaemonSetField old) {
+  static void validateStatusUpdate(DaemonSetField set, DaemonSetField old) {
     var status = set.status();
     Counts.notNegative(status.currentNumberScheduled(), status.numberMisscheduled(), status.desiredNumberScheduled(),
         status.numberReady(), status.observedGeneration(), status.updatedNumberScheduled(), status.numberAvailable(),
@@ -62,7 +62,7 @@ final class DaemonSets {
     Counts.collisions(status.collisionCount(), old.status().collisionCount());
   }
 
-  static void revisionChanged(ControllerRevisionField revision, ControllerRevisionField old) {
+  static void validateRevisionUpdate(ControllerRevisionField revision, ControllerRevisionField old) {
     Values.unchanged(revision.data(), old.data());
     Values.notNegative(revision.revision());
   }

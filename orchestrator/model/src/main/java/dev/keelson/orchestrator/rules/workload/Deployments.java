@@ -14,7 +14,7 @@ final class Deployments {
   static void check(DeploymentField deployment) {
     var spec = deployment.spec();
     Values.notNegative(spec.replicas());
-    Templates.replicated(spec.selector(), spec.template());
+    Templates.checkReplicated(spec.selector(), spec.template());
     strategy(spec.strategy());
     Values.notNegative(spec.minReadySeconds());
     if (spec.revisionHistoryLimit().present()) {
@@ -52,15 +52,15 @@ final class Deployments {
     if (PercentOrCount.isZero(unavailable) && PercentOrCount.isZero(rolling.maxSurge())) {
       unavailable.orZero().invalid("may not be 0 when `maxSurge` is 0");
     }
-    PercentOrCount.notOverAll(unavailable);
+    PercentOrCount.atMost100Percent(unavailable);
   }
 
-  static void changed(DeploymentField deployment, DeploymentField old) {
+  static void validateUpdate(DeploymentField deployment, DeploymentField old) {
     check(deployment);
     Values.unchanged(deployment.spec().selector(), old.spec().selector());
   }
 
-  static void statusChanged(DeploymentField deployment, DeploymentField old) {
+  static void validateStatusUpdate(DeploymentField deployment, DeploymentField old) {
     var status = deployment.status();
     Counts.notNegative(status.observedGeneration(), status.replicas(), status.updatedReplicas(), status.readyReplicas(),
         status.availableReplicas(), status.unavailableReplicas(), status.terminatingReplicas());

@@ -48,9 +48,9 @@ final class FailurePolicies {
       }
     }
     if (codes.present() && !conditions.blank()) {
-      rule.invalidWhole("specifying both OnExitCodes and OnPodConditions is not supported");
+      rule.invalidWithoutValue("specifying both OnExitCodes and OnPodConditions is not supported");
     } else if (!codes.present() && conditions.blank()) {
-      rule.invalidWhole("specifying one of OnExitCodes and OnPodConditions is required");
+      rule.invalidWithoutValue("specifying one of OnExitCodes and OnPodConditions is required");
     }
   }
 

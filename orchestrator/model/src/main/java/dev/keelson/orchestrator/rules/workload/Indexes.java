@@ -18,7 +18,7 @@ final class Indexes {
     long before = -1;
     for (var part : parts(text)) {
       var interval = interval(part, completions);
-      requireMore(before, interval.first());
+      requireIncreasing(before, interval.first());
       all += interval.last() - interval.first() + 1;
       before = interval.last();
     }
@@ -26,8 +26,8 @@ final class Indexes {
   }
 
   static OptionalLong firstInBoth(String one, String other, long completions) {
-    var left = readable(one, completions);
-    var right = readable(other, completions);
+    var left = validIntervals(one, completions);
+    var right = validIntervals(other, completions);
     while (!left.isEmpty() && !right.isEmpty()) {
       long start = Math.max(left.getFirst().first(), right.getFirst().first());
       if (left.getFirst().last() < start) {
@@ -42,7 +42,7 @@ final class Indexes {
   }
 
   /** Returns the intervals before the first malformed one. */
-  private static Deque<Interval> readable(String text, long completions) {
+  private static Deque<Interval> validIntervals(String text, long completions) {
     var intervals = new ArrayDeque<Interval>();
     for (var part : parts(text)) {
       try {
@@ -68,7 +68,7 @@ final class Indexes {
     long last = first;
     if (ends.length == 2) {
       last = index(ends[1], completions);
-      requireMore(first, last);
+      requireIncreasing(first, last);
     }
     return new Interval(first, last);
   }
@@ -84,9 +84,9 @@ final class Indexes {
     return index;
   }
 
-  private static void requireMore(long before, long now) {
-    if (now <= before) {
-      throw new InvalidValue("non-increasing order, previous: " + before + ", current: " + now);
+  private static void requireIncreasing(long before, long current) {
+    if (current <= before) {
+      throw new InvalidValue("non-increasing order, previous: " + before + ", current: " + current);
     }
   }
 }

@@ -16,7 +16,7 @@ final class JobStatuses {
 
   private JobStatuses() {}
 
-  static void changed(JobField job, JobField old) {
+  static void validateUpdate(JobField job, JobField old) {
     var spec = job.spec();
     var status = job.status();
     Counts.notNegative(status.active(), status.succeeded(), status.failed(), status.ready(), status.terminating());
@@ -30,7 +30,7 @@ final class JobStatuses {
     }
     for (var type : List.of("Failed", "Complete", "FailureTarget")) {
       if (isTrue(old.status(), type) && !isTrue(status, type)) {
-        status.conditions().invalidWhole("cannot disable the terminal " + type + "=True condition");
+        status.conditions().invalidWithoutValue("cannot disable the terminal " + type + "=True condition");
       }
     }
     if (!job.legacyRules()) {
@@ -90,33 +90,35 @@ final class JobStatuses {
   private static void format(FieldValue field, long completions) {
     try {
       var _ = Indexes.count(field.text(), completions);
-    } catch (InvalidValue wrong) {
-      field.invalid("error parsing " + field.fieldName() + ": " + wrong.text());
+    } catch (InvalidValue e) {
+      field.invalid("error parsing " + field.fieldName() + ": " + e.text());
     }
   }
 
   private static void conditions(JobSpecField spec, JobStatusField status, JobStatusField before) {
     var conditions = status.conditions();
     if (isTrue(status, "Complete") && !isTrue(status, CRITERIA_MET)) {
-      conditions.invalidWhole("cannot set Complete=True condition without the SuccessCriteriaMet=true condition");
+      conditions.invalidWithoutValue(
+          "cannot set Complete=True condition without the SuccessCriteriaMet=true condition");
       if (spec.successPolicy().present()) {
-        conditions.invalidWhole("cannot set Complete=True for Job with SuccessPolicy unless SuccessCriteriaMet=True");
+        conditions.invalidWithoutValue(
+            "cannot set Complete=True for Job with SuccessPolicy unless SuccessCriteriaMet=True");
       }
     }
     if (isTrue(before, CRITERIA_MET) && !isTrue(status, CRITERIA_MET)) {
-      conditions.invalidWhole("cannot disable the SuccessCriteriaMet=True condition");
+      conditions.invalidWithoutValue("cannot disable the SuccessCriteriaMet=True condition");
     }
     if (isTrue(status, "Failed") && !isTrue(status, "FailureTarget")) {
-      conditions.invalidWhole("cannot set Failed=True condition without the FailureTarget=true condition");
+      conditions.invalidWithoutValue("cannot set Failed=True condition without the FailureTarget=true condition");
     }
     Stream.of("Failed", "FailureTarget").filter(type -> isTrue(status, CRITERIA_MET) && isTrue(status, type))
         .forEach(type ->
-            conditions.invalidWhole("cannot set SuccessCriteriaMet=True and " + type + "=true conditions"));
+            conditions.invalidWithoutValue("cannot set SuccessCriteriaMet=True and " + type + "=true conditions"));
     if (isTrue(status, "Complete") && isTrue(status, "Failed")) {
-      conditions.invalidWhole("cannot set Complete=True and Failed=true conditions");
+      conditions.invalidWithoutValue("cannot set Complete=True and Failed=true conditions");
     }
     if (isTrue(status, "Complete") && isTrue(status, "FailureTarget")) {
-      conditions.invalidWhole("cannot set Complete=True and FailureTarget=true conditions");
+      conditions.invalidWithoutValue("cannot set Complete=True and FailureTarget=true conditions");
     }
   }
 

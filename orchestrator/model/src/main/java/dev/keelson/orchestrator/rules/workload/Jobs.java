@@ -32,17 +32,17 @@ final class Jobs {
     if (spec.completionMode().is("Indexed") && spec.completions().number() > 0) {
       var name = job.metadata().name();
       var last = name.text() + "-" + (spec.completions().number() - 1);
-      if (!Names.label(last).isEmpty()) {
+      if (!Names.labelErrors(last).isEmpty()) {
         name.invalid("will not able to create pod with invalid DNS label: " + last);
       }
     }
     SuccessPolicies.check(spec);
-    selected(spec);
-    generated(job, job);
+    checkSelector(spec);
+    generatedLabels(job, job);
   }
 
   /** Checks that the template has the generated labels, and that the selector requires no others. */
-  private static void generated(JobField job, JobField old) {
+  private static void generatedLabels(JobField job, JobField old) {
     var spec = job.spec();
     if (job.legacyRules() || spec.manualSelector().flag() || !spec.selector().present()) {
       return;
@@ -70,12 +70,12 @@ final class Jobs {
     }
   }
 
-  private static void selected(JobSpecField spec) {
+  private static void checkSelector(JobSpecField spec) {
     if (!spec.selector().present()) {
       spec.selector().required("");
     }
     LabelSelectors.check(spec.selector());
-    Templates.matched(spec.selector(), spec.template());
+    Templates.checkMatch(spec.selector(), spec.template());
   }
 
   /** Checks the spec of a Job, or of a CronJob's template, which has no selector yet. */
@@ -151,12 +151,12 @@ final class Jobs {
     }
   }
 
-  static void changed(JobField job, JobField old) {
+  static void validateUpdate(JobField job, JobField old) {
     var spec = job.spec();
     var before = old.spec();
     spec(spec);
-    selected(spec);
-    generated(job, old);
+    checkSelector(spec);
+    generatedLabels(job, old);
     completions(spec, before);
     Values.unchanged(spec.selector(), before.selector());
     template(job, old);
@@ -185,14 +185,14 @@ final class Jobs {
     if (suspended && job.enabled(Feature.MUTABLE_POD_RESOURCES_FOR_SUSPENDED_JOBS)
         && (unstarted || JobStatuses.isTrue(old.status(), "Suspended"))
         && old.status().active().number() == 0) {
-      if (!template.with(withoutResources(closed(template.view())))
-          .sameAs(before.with(withoutResources(closed(before.view()))))) {
+      if (!template.with(withoutResources(withoutScheduling(template.view())))
+          .sameAs(before.with(withoutResources(withoutScheduling(before.view()))))) {
         template.spec().invalid(Values.IMMUTABLE);
       }
       return;
     }
-    var left = suspended && unstarted ? closed(template.view()).json() : template.node();
-    var right = suspended && unstarted ? closed(before.view()).json() : before.node();
+    var left = suspended && unstarted ? withoutScheduling(template.view()).json() : template.node();
+    var right = suspended && unstarted ? withoutScheduling(before.view()).json() : before.node();
     if (!template.with(left).sameAs(before.with(right))) {
       template.invalid(Values.IMMUTABLE);
     }
@@ -205,7 +205,7 @@ final class Jobs {
   }
 
   /** Returns a copy without the scheduling fields, which are mutable until a suspended Job starts. */
-  private static PodTemplateSpec closed(PodTemplateSpec template) {
+  private static PodTemplateSpec withoutScheduling(PodTemplateSpec template) {
     if (!template.isPresent()) {
       return template;
     }

@@ -10,15 +10,15 @@ import dev.keelson.orchestrator.selector.LabelSelector;
 final class Replicas {
   private Replicas() {}
 
-  static void set(ReplicaSetField set) {
+  static void validateSet(ReplicaSetField set) {
     var spec = set.spec();
     Values.notNegative(spec.replicas());
     Values.notNegative(spec.minReadySeconds());
-    Templates.replicated(spec.selector(), spec.template());
+    Templates.checkReplicated(spec.selector(), spec.template());
   }
 
-  static void setChanged(ReplicaSetField set, ReplicaSetField old) {
-    set(set);
+  static void validateSetUpdate(ReplicaSetField set, ReplicaSetField old) {
+    validateSet(set);
     Values.unchanged(set.spec().selector(), old.spec().selector());
   }
 
@@ -31,12 +31,12 @@ final class Replicas {
       spec.template().required("");
       return;
     }
-    Templates.matched(LabelSelector.ofLabels(spec.view().selector()), spec.template());
-    Templates.serving(spec.template(), "ReplicationController");
+    Templates.checkMatch(LabelSelector.ofLabels(spec.view().selector()), spec.template());
+    Templates.checkLongRunning(spec.template(), "ReplicationController");
   }
 
   /** The status of a ReplicationController has the same counters, except for terminatingReplicas. */
-  static void statusChanged(FieldValue object, FieldValue old) {
+  static void validateStatusUpdate(FieldValue object, FieldValue old) {
     var status = ReplicaSetField.of(object).status();
     Counts.notNegative(status.replicas(), status.fullyLabeledReplicas(), status.readyReplicas(),
         status.availableReplicas(), status.observedGeneration(), status.terminatingReplicas());

@@ -23,7 +23,7 @@ final class StatefulSets {
 
   private StatefulSets() {}
 
-  static void created(StatefulSetField set) {
+  static void validateCreate(StatefulSetField set) {
     check(set);
     if (!set.legacyRules() && !set.spec().serviceName().blank()) {
       Values.label(set.spec().serviceName());
@@ -48,7 +48,7 @@ final class StatefulSets {
     Values.notNegative(spec.minReadySeconds());
     Values.notNegative(spec.ordinals().start());
     Templates.selector(spec.selector(), "statefulset");
-    Templates.matched(spec.selector(), spec.template());
+    Templates.checkMatch(spec.selector(), spec.template());
     if (!LabelSelectors.isValid(spec.selector())) {
       spec.selector().invalid("");
     } else if (spec.release().atLeast(Release.V1_34)) {
@@ -100,26 +100,26 @@ final class StatefulSets {
       if (PercentOrCount.isZero(unavailable)) {
         unavailable.invalid("cannot be 0");
       }
-      PercentOrCount.notOverAll(unavailable);
+      PercentOrCount.atMost100Percent(unavailable);
     }
   }
 
-  static void changed(StatefulSetField set, StatefulSetField old) {
+  static void validateUpdate(StatefulSetField set, StatefulSetField old) {
     check(set);
-    if (!fixed(set.spec()).sameAs(fixed(old.spec()))) {
+    if (!immutablePart(set.spec()).sameAs(immutablePart(old.spec()))) {
       set.spec().forbidden("updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template',"
           + " 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds'"
           + " are forbidden");
     }
   }
 
-  private static FieldValue fixed(StatefulSetSpecField spec) {
+  private static FieldValue immutablePart(StatefulSetSpecField spec) {
     return !spec.view().isPresent() ? spec : spec.with(spec.view().copy().removeReplicas().removeOrdinals()
         .removeTemplate().removeUpdateStrategy().removeRevisionHistoryLimit()
         .removePersistentVolumeClaimRetentionPolicy().removeMinReadySeconds().json());
   }
 
-  static void statusChanged(StatefulSetField set, StatefulSetField old) {
+  static void validateStatusUpdate(StatefulSetField set, StatefulSetField old) {
     var status = set.status();
     Counts.notNegative(status.replicas(), status.readyReplicas(), status.currentReplicas(), status.updatedReplicas(),
         status.availableReplicas(), status.observedGeneration());

@@ -34,7 +34,7 @@ final class SuccessPolicies {
     if (!indexes.present() && !count.present()) {
       rule.required("at least one of succeededCount or succeededIndexes must be specified");
     }
-    long named = indexes.present() ? named(indexes, completions) : completions;
+    long indexCount = indexes.present() ? countIndexes(indexes, completions) : completions;
     if (!count.present()) {
       return;
     }
@@ -42,22 +42,22 @@ final class SuccessPolicies {
     if (count.number() > completions) {
       count.invalid("must be less than or equal to " + completions + " (the number of specified completions)");
     }
-    if (indexes.present() && count.number() > named) {
-      count.invalid("must be less than or equal to " + named
+    if (indexes.present() && count.number() > indexCount) {
+      count.invalid("must be less than or equal to " + indexCount
           + " (the number of indexes in the specified succeededIndexes field)");
     }
   }
 
   /** Returns the number of indexes, or 0 if they are malformed. */
-  private static long named(FieldValue indexes, long completions) {
+  private static long countIndexes(FieldValue indexes, long completions) {
     if (indexes.text().length() > INDEXES_CHARACTERS_MAX) {
       indexes.tooLong(INDEXES_CHARACTERS_MAX);
       return 0;
     }
     try {
       return Indexes.count(indexes.text(), completions);
-    } catch (InvalidValue wrong) {
-      indexes.invalid("error parsing succeededIndexes: " + wrong.text());
+    } catch (InvalidValue e) {
+      indexes.invalid("error parsing succeededIndexes: " + e.text());
       return 0;
     }
   }

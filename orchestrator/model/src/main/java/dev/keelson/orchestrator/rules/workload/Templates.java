@@ -28,33 +28,33 @@ final class Templates {
   }
 
   /** An invalid selector is not compared, and an absent one matches nothing. */
-  static void matched(LabelSelectorField selector, PodTemplateSpecField template) {
+  static void checkMatch(LabelSelectorField selector, PodTemplateSpecField template) {
     if (!selector.present()) {
       template.metadata().labels().orEmptyMap().invalid(MISMATCH);
     } else if (LabelSelectors.isValid(selector)) {
-      matched(LabelSelector.of(selector.view()), template);
+      checkMatch(LabelSelector.of(selector.view()), template);
     }
   }
 
   /** Checks a Deployment's or ReplicaSet's selector and, only if that is valid, its template. */
-  static void replicated(LabelSelectorField selector, PodTemplateSpecField template) {
+  static void checkReplicated(LabelSelectorField selector, PodTemplateSpecField template) {
     selector(selector, "deployment");
     if (LabelSelectors.isValid(selector)) {
-      matched(selector, template);
-      serving(template, "ReplicaSet");
+      checkMatch(selector, template);
+      checkLongRunning(template, "ReplicaSet");
     } else {
       selector.invalid("invalid label selector");
     }
   }
 
-  static void matched(LabelSelector selector, PodTemplateSpecField template) {
+  static void checkMatch(LabelSelector selector, PodTemplateSpecField template) {
     var labels = template.metadata().labels();
     if (!selector.isEverything() && !selector.matches(template.view().metadata().labels())) {
       labels.orEmptyMap().invalid(MISMATCH);
     }
   }
 
-  static void serving(PodTemplateSpecField template, String kind) {
+  static void checkLongRunning(PodTemplateSpecField template, String kind) {
     PodSpecs.template(template);
     restartsAlways(template, kind);
   }

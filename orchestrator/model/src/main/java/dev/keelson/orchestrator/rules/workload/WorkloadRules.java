@@ -18,22 +18,22 @@ import dev.keelson.orchestrator.rules.fields.core.v1.ReplicationControllerField;
 /** The rules of deployments, sets and jobs. */
 public final class WorkloadRules {
   public static final KindRules<?> DEPLOYMENT = KindRules.of(DeploymentField::of, Deployments::check)
-      .changing(Deployments::changed).status(Deployments::statusChanged);
-  public static final KindRules<?> REPLICA_SET = KindRules.of(ReplicaSetField::of, Replicas::set)
-      .changing(Replicas::setChanged).status(Replicas::statusChanged);
+      .withUpdateCheck(Deployments::validateUpdate).status(Deployments::validateStatusUpdate);
+  public static final KindRules<?> REPLICA_SET = KindRules.of(ReplicaSetField::of, Replicas::validateSet)
+      .withUpdateCheck(Replicas::validateSetUpdate).status(Replicas::validateStatusUpdate);
   public static final KindRules<?> REPLICATION_CONTROLLER =
       KindRules.of(ReplicationControllerField::of, Replicas::controller)
-          .status(Replicas::statusChanged).with(PREFIX_RECHECKED);
-  public static final KindRules<?> STATEFUL_SET = KindRules.of(StatefulSetField::of, StatefulSets::created)
-      .changing(StatefulSets::changed).status(StatefulSets::statusChanged).with(HOST_NAME);
+          .status(Replicas::validateStatusUpdate).with(PREFIX_RECHECKED);
+  public static final KindRules<?> STATEFUL_SET = KindRules.of(StatefulSetField::of, StatefulSets::validateCreate)
+      .withUpdateCheck(StatefulSets::validateUpdate).status(StatefulSets::validateStatusUpdate).with(HOST_NAME);
   public static final KindRules<?> DAEMON_SET = KindRules.of(DaemonSetField::of, DaemonSets::check)
-      .changing(DaemonSets::changed).status(DaemonSets::statusChanged);
+      .withUpdateCheck(DaemonSets::validateUpdate).status(DaemonSets::validateStatusUpdate);
   public static final KindRules<?> CONTROLLER_REVISION = KindRules.of(ControllerRevisionField::of, DaemonSets::revision)
-      .changing(DaemonSets::revisionChanged).with(PREFIX_RECHECKED);
-  public static final KindRules<?> JOB = KindRules.of(JobField::of, Jobs::check).changing(Jobs::changed)
-      .status(JobStatuses::changed).with(PREFIX_RECHECKED);
-  public static final KindRules<?> CRON_JOB = KindRules.of(CronJobField::of, CronJobs::created)
-      .changing(Change.rechecked(CronJobs::check)).with(STATUS_IGNORES_FINALIZERS);
+      .withUpdateCheck(DaemonSets::validateRevisionUpdate).with(PREFIX_RECHECKED);
+  public static final KindRules<?> JOB = KindRules.of(JobField::of, Jobs::check).withUpdateCheck(Jobs::validateUpdate)
+      .status(JobStatuses::validateUpdate).with(PREFIX_RECHECKED);
+  public static final KindRules<?> CRON_JOB = KindRules.of(CronJobField::of, CronJobs::validateCreate)
+      .withUpdateCheck(Change.rechecked(CronJobs::check)).with(STATUS_IGNORES_FINALIZERS);
 
   private WorkloadRules() {}
 }

@@ -26,7 +26,7 @@ public final class JsonCursor {
 
   private final byte[] json;
   private final TextReader texts;
-  private final KnownParts known;
+  private final SubtreeCache known;
   private final TreeBuilder builder = new TreeBuilder();
   private int at;
   private int depth;
@@ -34,7 +34,7 @@ public final class JsonCursor {
   public JsonCursor(byte[] json) {
     this.json = json;
     this.texts = new TextReader(json);
-    this.known = new KnownParts(json);
+    this.known = new SubtreeCache(json);
   }
 
   /** The offset of the first byte that has not been read. */
@@ -176,7 +176,7 @@ public final class JsonCursor {
 
   private JsonNode literal(String word, JsonNode value) {
     for (int i = 0; i < word.length(); i++) {
-      if (!take(word.charAt(i))) {
+      if (!consumeIf(word.charAt(i))) {
         throw invalid(at, word);
       }
     }
@@ -186,16 +186,16 @@ public final class JsonCursor {
   /** Reads a number as the node class that Jackson would choose, because nodes of different classes are not equal. */
   private JsonNode number() {
     int start = at;
-    var _ = take('-');
-    if (!take('0')) {
+    var _ = consumeIf('-');
+    if (!consumeIf('0')) {
       digits();
     }
     int integerEnd = at;
-    if (take('.')) {
+    if (consumeIf('.')) {
       digits();
     }
-    if (take('e') || take('E')) {
-      var _ = take('+') || take('-');
+    if (consumeIf('e') || consumeIf('E')) {
+      var _ = consumeIf('+') || consumeIf('-');
       digits();
     }
     if (at - start > NUMBER_BYTES_MAX) {
@@ -223,7 +223,7 @@ public final class JsonCursor {
     }
   }
 
-  private boolean take(char wanted) {
+  private boolean consumeIf(char wanted) {
     if (at == json.length || json[at] != wanted) {
       return false;
     }

@@ -49,17 +49,17 @@ final class Members extends AbstractMap<String, JsonNode> {
 
   @Override
   public JsonNode put(String name, JsonNode value) {
-    throw frozen();
+    throw frozenError();
   }
 
   @Override
   public JsonNode remove(@Nullable Object name) {
-    throw frozen();
+    throw frozenError();
   }
 
   @Override
   public void clear() {
-    throw frozen();
+    throw frozenError();
   }
 
   @Override
@@ -77,16 +77,16 @@ final class Members extends AbstractMap<String, JsonNode> {
 
       @Override
       public Iterator<Map.Entry<String, JsonNode>> iterator() {
-        return new InOrder();
+        return new EntryIterator();
       }
     };
   }
 
-  private static UnsupportedOperationException frozen() {
+  private static UnsupportedOperationException frozenError() {
     return new UnsupportedOperationException("this object is shared and immutable; change a deepCopy() of it");
   }
 
-  private final class InOrder implements Iterator<Map.Entry<String, JsonNode>> {
+  private final class EntryIterator implements Iterator<Map.Entry<String, JsonNode>> {
     private int next;
 
     @Override
@@ -105,7 +105,7 @@ final class Members extends AbstractMap<String, JsonNode> {
 
     @Override
     public void remove() {
-      throw frozen();
+      throw frozenError();
     }
   }
 }

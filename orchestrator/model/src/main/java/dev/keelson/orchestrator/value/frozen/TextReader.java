@@ -111,9 +111,9 @@ final class TextReader {
   }
 
   private char escaped(int backslash) {
-    int letter = backslash + 1 < json.length ? json[backslash + 1] : 0;
-    return switch (letter) {
-      case '"', '\\', '/' -> (char) letter;
+    int c = backslash + 1 < json.length ? json[backslash + 1] : 0;
+    return switch (c) {
+      case '"', '\\', '/' -> (char) c;
       case 'b' -> '\b';
       case 'f' -> '\f';
       case 'n' -> '\n';

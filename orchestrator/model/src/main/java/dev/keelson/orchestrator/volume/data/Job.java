@@ -11,11 +11,11 @@ import java.util.List;
  * @param id a request with a known id polls the job instead of starting it
  * @param transfer the id of the {@link Transfer} that the job is a step of
  */
-public record Job(String id, Kind kind, String transfer, List<Item> items, Repository repository, Peer peer) {
+public record Job(String id, Kind kind, String transfer, List<JobItem> items, Repository repository, Peer peer) {
   public enum Kind {
     BACKUP,
     FORGET,
-    /** Finds out which snapshots can be restored. Its result is a {@link Verdict} in JSON. */
+    /** Finds out which snapshots can be restored. Its result is a {@link CheckResult} in JSON. */
     CHECK,
     /** Checks one snapshot by restoring it into a temporary directory. */
     REHEARSE,

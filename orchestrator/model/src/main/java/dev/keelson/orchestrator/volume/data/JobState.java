@@ -9,7 +9,7 @@ import java.util.Map;
  *
  * @param message the progress or the error
  * @param results the snapshot or path of each volume, and {@code VOLUME.bytes}, {@code pauseMillis},
- *     {@code mountPoint} and {@code warning}; after a failure at most a {@link Loss}
+ *     {@code mountPoint} and {@code warning}; after a failure at most a {@link LostSnapshots}
  */
 public record JobState(State state, String message, Map<String, String> results) {
   /** A queued job counts as running. */

@@ -14,7 +14,7 @@ public final class LocalStorage {
   public static final String ENFORCED_SIZE = "keelson.dev/enforced-size";
 
   /** A node's annotation with the space for new volumes: {@code BYTES KUBELET-VERSION}. */
-  public static final String ROOM = "keelson.dev/volume-room";
+  public static final String FREE_SPACE = "keelson.dev/volume-room";
 
   private static final long MIB = 1 << 20;
   /** A smaller ext4 would consist mostly of its journal. */
@@ -39,14 +39,14 @@ public final class LocalStorage {
   }
 
   /** The bytes available for new volumes. A node that was rolled back keeps the annotation, but has none. */
-  public static long room(Node node) {
-    var words = node.annotation(ROOM).split(" ", -1);
+  public static long freeBytes(Node node) {
+    var words = node.annotation(FREE_SPACE).split(" ", -1);
     return words.length == 2 && words[1].equals(node.status().nodeInfo().kubeletVersion())
         && words[0].matches("\\d{1,18}") ? Long.parseLong(words[0]) : 0;
   }
 
-  /** The value of {@link #ROOM}. */
-  public static String roomText(Node node, long bytes) {
+  /** The value of {@link #FREE_SPACE}. */
+  public static String freeSpaceText(Node node, long bytes) {
     return bytes + " " + node.status().nodeInfo().kubeletVersion();
   }
 }

@@ -83,7 +83,7 @@ public record Transfer(String id, Work work, String source, String target, Strin
   }
 
   /** Whether pods that use the volume must not start now. */
-  public static boolean holds(PersistentVolume volume) {
+  public static boolean blocksPods(PersistentVolume volume) {
     return of(volume).filter(transfer -> switch (transfer.phase) {
       case STOPPING, COMMITTED -> true;
       case COPYING, ABORTING -> transfer.newClaim();
@@ -128,16 +128,16 @@ public record Transfer(String id, Work work, String source, String target, Strin
     };
   }
 
-  public Transfer in(Phase next) {
-    return in(next, new Working(""));
+  public Transfer inPhase(Phase next) {
+    return inPhase(next, new Working(""));
   }
 
-  public Transfer in(Phase next, Status how) {
-    return new Transfer(id, work, source, target, version, next, how);
+  public Transfer inPhase(Phase next, Status newStatus) {
+    return new Transfer(id, work, source, target, version, next, newStatus);
   }
 
-  public Transfer with(Status how) {
-    return in(phase, how);
+  public Transfer with(Status newStatus) {
+    return inPhase(phase, newStatus);
   }
 
   public Transfer withSnapshot(String snapshot) {

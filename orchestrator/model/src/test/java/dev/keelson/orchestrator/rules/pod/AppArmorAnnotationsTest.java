@@ -28,9 +28,9 @@ final class AppArmorAnnotationsTest {
 
   @Test
   void an_annotation_names_a_container_and_a_valid_profile() {
-    AppArmorAnnotations.created(pod(Map.of("c", "localhost/web")));
-    AppArmorAnnotations.created(pod(Map.of("c", "web")));
-    AppArmorAnnotations.created(pod(Map.of("d", "unconfined")));
+    AppArmorAnnotations.validateCreate(pod(Map.of("c", "localhost/web")));
+    AppArmorAnnotations.validateCreate(pod(Map.of("c", "web")));
+    AppArmorAnnotations.validateCreate(pod(Map.of("d", "unconfined")));
     assertEquals(List.of("Invalid value: \"web\": invalid AppArmor profile name: \"web\"",
         "Invalid value: \"d\": container not found"), details());
   }
@@ -39,10 +39,10 @@ final class AppArmorAnnotationsTest {
   void annotations_cannot_change() {
     var confined = pod(Map.of("c", "runtime/default"));
     var unconfined = pod(Map.of("c", "unconfined"));
-    AppArmorAnnotations.changed(confined, confined);
-    AppArmorAnnotations.changed(unconfined, pod(Map.of()));
-    AppArmorAnnotations.changed(unconfined, confined);
-    AppArmorAnnotations.changed(pod(Map.of()), confined);
+    AppArmorAnnotations.validateUpdate(confined, confined);
+    AppArmorAnnotations.validateUpdate(unconfined, pod(Map.of()));
+    AppArmorAnnotations.validateUpdate(unconfined, confined);
+    AppArmorAnnotations.validateUpdate(pod(Map.of()), confined);
     assertEquals(List.of("Forbidden: may not add AppArmor annotations",
         "Forbidden: may not remove or update AppArmor annotations",
         "Forbidden: may not remove or update AppArmor annotations"), details());

@@ -39,6 +39,6 @@ final class StatusAnnotationsTest {
   }
 
   private static List<String> errors(ObjectNode pod, ObjectNode old) {
-    return Rules.of(Release.V1_32).status(PodRules.POD, pod, old).stream().map(FieldError::body).toList();
+    return Rules.of(Release.V1_32).validateStatus(PodRules.POD, pod, old).stream().map(FieldError::body).toList();
   }
 }

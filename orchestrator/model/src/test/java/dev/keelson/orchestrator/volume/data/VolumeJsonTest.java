@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class VolumeJsonTest {
   @Test
   void a_job_is_sent_with_its_secrets_and_printed_without() {
-    var job = new Job("j", Job.Kind.RESTORE, "t", List.of(new Item("pv", 1, true, "pv", "secret", List.of("s"))),
+    var job = new Job("j", Job.Kind.RESTORE, "t", List.of(new JobItem("pv", 1, true, "pv", "secret", List.of("s"))),
         new Repository("s3://b", "e", "r", Map.of("KEY", "secret"), ""), new Peer("n", "::1", 1, "secret"));
     assertEquals(job, RecordJson.parse(RecordJson.write(job).toString(), Job.class));
     assertFalse(job.toString().contains("secret"));
@@ -43,7 +43,7 @@ final class VolumeJsonTest {
     for (boolean newClaim : List.of(false, true)) {
       var transfer = Transfer.begin("t", new Transfer.Restore("pv", List.of()), newClaim ? "" : "a", "b", "1");
       assertEquals(newClaim ? created : existing,
-          Transfer.holds(transfer.in(phase).annotate(PersistentVolume.empty())));
+          Transfer.blocksPods(transfer.inPhase(phase).annotate(PersistentVolume.empty())));
     }
   }
 
@@ -52,7 +52,7 @@ final class VolumeJsonTest {
     var record = RecordJson.parse("{\"volume\":\"pv\",\"copies\":[{\"snapshot\":\"s\"}]}", BackupRecord.class);
     assertEquals(Map.of(), record.audits());
     assertEquals(0, record.copies().getFirst().revision());
-    assertEquals(Handling.NONE, RecordJson.parse("{\"volume\":\"pv\"}", Item.class).handling());
+    assertEquals(RepositoryOptions.NONE, RecordJson.parse("{\"volume\":\"pv\"}", JobItem.class).handling());
   }
 
   @ParameterizedTest

@@ -26,7 +26,7 @@ record BackupDisk(String directory, String mountPoint) {
 
   private static List<String> mountPoints() throws IOException {
     var table = Path.of("/proc/self/mountinfo");
-    return Files.exists(table) ? Mount.table(table).stream().map(mount -> mount.target().toString()).toList()
+    return Files.exists(table) ? Mount.readTable(table).stream().map(mount -> mount.target().toString()).toList()
         : List.of();
   }
 }

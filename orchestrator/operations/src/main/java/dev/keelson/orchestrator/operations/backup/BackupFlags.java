@@ -41,15 +41,15 @@ public final class BackupFlags {
   private VolumeFlags volumes = new VolumeFlags();
 
   public boolean isGiven() {
-    return namesTarget() || s3.isGiven() || namesVolumes();
+    return hasTargetFlags() || s3.isGiven() || hasVolumeFlags();
   }
 
-  public boolean namesVolumes() {
+  public boolean hasVolumeFlags() {
     return volumes.isGiven();
   }
 
   /** Whether a directory, a retention count or an S3 URL is given. These make no sense for a single file. */
-  public boolean namesTarget() {
+  public boolean hasTargetFlags() {
     return directory != null || keep != null || s3Url != null;
   }
 
@@ -73,7 +73,7 @@ public final class BackupFlags {
       throw new UserError("--backup-dir takes a directory of this machine: give the URL with --backup-s3-url");
     }
     var _ = volumes();
-    if (s3Folder().isPresent() || volumes.namesBucket()) {
+    if (s3Folder().isPresent() || volumes.usesS3()) {
       s3.check();
     } else if (s3.isGiven()) {
       throw new UserError("the flags for S3 name no bucket: add --backup-s3-url=s3://BUCKET/PATH");

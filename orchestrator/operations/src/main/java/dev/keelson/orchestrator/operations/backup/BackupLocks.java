@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 final class BackupLocks {
   /** A holder of the store lock only writes and uploads one file. */
-  private static final Duration STORE_WAIT_MAX = Duration.ofHours(1);
+  private static final Duration STORE_LOCK_TIMEOUT = Duration.ofHours(1);
 
   private final BackupState state;
   private Optional<Closeable> store = Optional.empty();
@@ -23,13 +23,13 @@ final class BackupLocks {
   }
 
   /** Acquires the locks; empty if another backup still holds one after the timeout. */
-  Optional<Closeable> take(boolean withVolumes, Duration limit) throws IOException, InterruptedException {
-    var volumes = withVolumes ? state.lock("volumes-lock", limit) : Optional.<Closeable>of(() -> { });
+  Optional<Closeable> acquire(boolean withVolumes, Duration timeout) throws IOException, InterruptedException {
+    var volumes = withVolumes ? state.lock("volumes-lock", timeout) : Optional.<Closeable>of(() -> { });
     if (volumes.isEmpty()) {
       return volumes;
     }
     try {
-      store = state.lock("lock", limit);
+      store = state.lock("lock", timeout);
     } finally {
       if (store.isEmpty()) {
         volumes.get().close();
@@ -37,13 +37,13 @@ final class BackupLocks {
     }
     return store.map(_ -> () -> {
       try (var _ = volumes.get()) {
-        leaveStore();
+        unlockStore();
       }
     });
   }
 
   /** Releases the store lock, and returns whether it was held. */
-  boolean leaveStore() throws IOException {
+  boolean unlockStore() throws IOException {
     var held = store;
     store = Optional.empty();
     if (held.isPresent()) {
@@ -52,8 +52,8 @@ final class BackupLocks {
     return held.isPresent();
   }
 
-  void enterStore() throws IOException, InterruptedException {
-    store = Optional.of(state.lock("lock", STORE_WAIT_MAX).orElseThrow(BackupLocks::busy));
+  void lockStore() throws IOException, InterruptedException {
+    store = Optional.of(state.lock("lock", STORE_LOCK_TIMEOUT).orElseThrow(BackupLocks::busy));
   }
 
   static UserError busy() {

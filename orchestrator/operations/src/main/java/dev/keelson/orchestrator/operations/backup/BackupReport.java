@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.operations.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.operations.backup.BackupState.Good;
+import dev.keelson.orchestrator.operations.backup.BackupState.VerifiedBackup;
 import dev.keelson.serving.metrics.Family;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,21 +25,21 @@ record BackupReport(Schedule schedule, InstantSource clock) {
 
   List<Family> families() {
     return List.of(
-        ofLastGood("keelson_backup_age_seconds", "Age of this server's last good backup.", this::age),
-        ofLastGood("keelson_backup_last_success_timestamp_seconds", "Time of this server's last good backup.",
+        lastGoodGauge("keelson_backup_age_seconds", "Age of this server's last good backup.", this::age),
+        lastGoodGauge("keelson_backup_last_success_timestamp_seconds", "Time of this server's last good backup.",
             good -> good.manifest().taken().getEpochSecond()),
-        ofLastGood("keelson_backup_size_bytes", "Size of this server's last good backup.", Good::bytes),
+        lastGoodGauge("keelson_backup_size_bytes", "Size of this server's last good backup.", VerifiedBackup::bytes),
         Family.gauge("keelson_backup_failing", "1 if the last backup or its upload failed, or a backup is overdue.",
             () -> schedule.failure().isPresent() || schedule.isOverdue() ? 1 : 0));
   }
 
   /** Returns a gauge that has no sample before the first backup. */
-  private Family ofLastGood(String name, String help, ToLongFunction<Good> value) {
+  private Family lastGoodGauge(String name, String help, ToLongFunction<VerifiedBackup> value) {
     return Family.labelled(name, Family.Kind.GAUGE, help, () -> schedule.lastGood()
         .map(good -> Map.of(Map.<String, String>of(), (double) value.applyAsLong(good))).orElse(Map.of()));
   }
 
-  private long age(Good good) {
+  private long age(VerifiedBackup good) {
     return age(good.manifest().taken());
   }
 

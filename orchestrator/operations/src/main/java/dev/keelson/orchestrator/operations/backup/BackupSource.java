@@ -18,7 +18,7 @@ public final class BackupSource {
    * @param scratch an existing directory with room for the download; nothing is left in it
    */
   public static BackupFile open(String location, S3Flags s3, Path scratch) throws IOException {
-    if (!S3Url.isOne(location)) {
+    if (!S3Url.isS3Url(location)) {
       return BackupFile.open(Path.of(location));
     }
     var url = S3Url.parse(location);

@@ -29,7 +29,7 @@ public final class BackupState {
   public static final String IDENTITY = "backup-identity.json";
 
   /** The file of earlier releases, which recorded the disk of only one directory. */
-  private static final String ONLY_DISK = "disk.json";
+  private static final String LEGACY_DISK = "disk.json";
   private static final String ATTEMPT = "attempt.json";
   private static final String REHEARSAL = "rehearsal.json";
   private static final String INCOMPLETE = "incomplete.json";
@@ -44,7 +44,7 @@ public final class BackupState {
    *
    * @param fingerprint a hash of its secret, keys and targets
    */
-  public record Good(Manifest manifest, String file, long bytes, String fingerprint) {}
+  public record VerifiedBackup(Manifest manifest, String file, long bytes, String fingerprint) {}
 
   /**
    * A failed attempt with no success since.
@@ -62,11 +62,11 @@ public final class BackupState {
    *
    * @param distributed whether it was uploaded, and old ones were deleted
    */
-  record Incomplete(Good backup, boolean distributed) {}
+  record Incomplete(VerifiedBackup backup, boolean distributed) {}
 
   /** A successful test restore. */
-  public record Rehearsed(String time, String file) {
-    public Rehearsed {
+  public record LastRehearsal(String time, String file) {
+    public LastRehearsal {
       var _ = Instant.parse(time);
     }
   }
@@ -76,13 +76,13 @@ public final class BackupState {
     this.directory = member.resolve("backup");
   }
 
-  public Optional<Good> lastGood() {
-    return read("last-good.json", Good.class);
+  public Optional<VerifiedBackup> lastGood() {
+    return read("last-good.json", VerifiedBackup.class);
   }
 
   /** The last good backup whose volumes were checked, while those of later ones were not. */
-  Optional<Good> lastChecked() {
-    return read(LAST_CHECKED, Good.class);
+  Optional<VerifiedBackup> lastChecked() {
+    return read(LAST_CHECKED, VerifiedBackup.class);
   }
 
   /** Remembers the last good backup as checked. Call it before an unchecked backup replaces that one. */
@@ -98,12 +98,12 @@ public final class BackupState {
   }
 
   /** The last backup that is good or incomplete. */
-  public Optional<Good> latest() {
+  public Optional<VerifiedBackup> latest() {
     return incomplete().map(Incomplete::backup).or(this::lastGood);
   }
 
-  Optional<Rehearsed> rehearsed() {
-    return read(REHEARSAL, Rehearsed.class);
+  Optional<LastRehearsal> rehearsed() {
+    return read(REHEARSAL, LastRehearsal.class);
   }
 
   public Optional<Failure> failure() {
@@ -128,7 +128,7 @@ public final class BackupState {
    * Returns the ID that tags snapshots until every chosen volume has a new one, so that snapshots of killed backups can
    * be found. The ID does not survive a restore, after which the catalog lacks snapshots that later backups need.
    */
-  String attempt() throws IOException {
+  String attemptId() throws IOException {
     createDirectory();
     return randomId(directory.resolve(ATTEMPT));
   }
@@ -144,7 +144,7 @@ public final class BackupState {
     }
     var created = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
     Records.write(file, created);
-    giveToServer(file);
+    chownToServer(file);
     return created;
   }
 
@@ -159,7 +159,7 @@ public final class BackupState {
     }
   }
 
-  void record(Good good) throws IOException {
+  void record(VerifiedBackup good) throws IOException {
     Files.deleteIfExists(directory.resolve(INCOMPLETE));
     write("last-good.json", good);
   }
@@ -172,15 +172,15 @@ public final class BackupState {
     write("failure.json", failure);
   }
 
-  public void record(Rehearsed rehearsed) throws IOException {
+  public void record(LastRehearsal rehearsed) throws IOException {
     createDirectory();
     write(REHEARSAL, rehearsed);
   }
 
   void record(BackupDisk disk) throws IOException {
     write(diskFile(disk.directory()), disk);
-    if (read(ONLY_DISK, BackupDisk.class).filter(old -> old.directory().equals(disk.directory())).isPresent()) {
-      Files.delete(directory.resolve(ONLY_DISK));
+    if (read(LEGACY_DISK, BackupDisk.class).filter(old -> old.directory().equals(disk.directory())).isPresent()) {
+      Files.delete(directory.resolve(LEGACY_DISK));
     }
   }
 
@@ -192,7 +192,7 @@ public final class BackupState {
   void requireDisk(Path target) throws IOException {
     boolean hasLast = lastGood().map(good -> Path.of(good.file()))
         .filter(file -> target.equals(file.getParent()) && Files.exists(file)).isPresent();
-    for (var name : List.of(diskFile(target.toString()), ONLY_DISK)) {
+    for (var name : List.of(diskFile(target.toString()), LEGACY_DISK)) {
       var disk = read(name, BackupDisk.class);
       if (!hasLast && disk.isPresent() && disk.get().isMissingFor(target)) {
         throw new UserError("the disk of the backup directory " + target + " is not mounted at "
@@ -208,18 +208,18 @@ public final class BackupState {
 
   private void createDirectory() throws IOException {
     if (!Files.isDirectory(directory)) {
-      giveToServer(Files.createDirectories(directory));
+      chownToServer(Files.createDirectories(directory));
     }
   }
 
   /** Takes a file lock, released at the latest when the process exits; empty if it stays busy until the timeout. */
-  Optional<Closeable> lock(String name, Duration limit) throws IOException, InterruptedException {
+  Optional<Closeable> lock(String name, Duration timeout) throws IOException, InterruptedException {
     createDirectory();
     var file = directory.resolve(name);
     var channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {
-      giveToServer(file);
-      if (Wait.atMost(limit).every(LOCK_RETRY).until(() -> tryLock(channel))) {
+      chownToServer(file);
+      if (Wait.atMost(timeout).every(LOCK_RETRY).until(() -> tryLock(channel))) {
         return Optional.of(channel);
       }
       channel.close();
@@ -239,7 +239,7 @@ public final class BackupState {
   }
 
   /** Gives the file to the server's user, because root may back up a server that another user runs. */
-  private void giveToServer(Path file) throws IOException {
+  private void chownToServer(Path file) throws IOException {
     if (!Files.getOwner(file).equals(Files.getOwner(member))) {
       Files.setOwner(file, Files.getOwner(member));
     }
@@ -247,7 +247,7 @@ public final class BackupState {
 
   private void write(String name, Object record) throws IOException {
     Records.write(directory.resolve(name), record);
-    giveToServer(directory.resolve(name));
+    chownToServer(directory.resolve(name));
   }
 
   private <T> Optional<T> read(String name, Class<T> type) {

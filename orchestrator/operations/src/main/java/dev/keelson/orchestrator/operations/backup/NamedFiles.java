@@ -35,14 +35,15 @@ public record NamedFiles(List<String> paths) {
 
   /** Collects the files from the server's parsed command line. Its unmatched arguments are the store's flags. */
   static NamedFiles of(CommandSpec server) {
-    var own = server.options().stream().filter(option -> isInput(option.longestName().substring(2)))
+    var serverFiles = server.options().stream().filter(option -> isInput(option.longestName().substring(2)))
         .flatMap(option -> option.getValue() instanceof List<?> items ? items.stream()
             : Stream.ofNullable(option.<Object>getValue()))
         .filter(Path.class::isInstance).map(Path.class::cast);
-    var ofMember = server.commandLine().getUnmatchedArguments().stream().map(word -> word.split("=", 2))
+    var storeFiles = server.commandLine().getUnmatchedArguments().stream().map(word -> word.split("=", 2))
         .filter(flag -> flag.length == 2 && flag[0].endsWith("-file")).map(flag -> Path.of(flag[1]));
     return new NamedFiles(
-        Stream.concat(own, ofMember).map(path -> path.toAbsolutePath().normalize().toString()).distinct().toList());
+        Stream.concat(serverFiles, storeFiles).map(path -> path.toAbsolutePath().normalize().toString()).distinct()
+        .toList());
   }
 
   /** Reads the files, in the form of {@link dev.keelson.orchestrator.operations.backup.file.Contents#named}. */

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.operations.backup;
 
-import dev.keelson.orchestrator.operations.backup.BackupState.Good;
 import dev.keelson.orchestrator.operations.backup.BackupState.Incomplete;
+import dev.keelson.orchestrator.operations.backup.BackupState.VerifiedBackup;
 import dev.keelson.orchestrator.operations.backup.destination.Moment;
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import java.time.Duration;
@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param reuse the maximum age of a failed attempt's results that this attempt reuses
  * @param failing whether the last attempt has failed
  */
-record SavePlan(Volumes volumes, String reason, Duration reuse, Optional<Good> lastGood, boolean failing) {
+record SavePlan(Volumes volumes, String reason, Duration reuse, Optional<VerifiedBackup> lastGood, boolean failing) {
   /** What the backup does about volumes. */
   enum Volumes { NONE_CHOSEN, SKIPPED, INCLUDED }
 
@@ -36,10 +36,10 @@ record SavePlan(Volumes volumes, String reason, Duration reuse, Optional<Good> l
   record SaveStore(String reason, Coverage coverage) implements Step {}
 
   /** Uploads the backup, checks the volumes' repositories, and deletes what is old. */
-  record Distribute(Good backup, Coverage coverage) implements Step {}
+  record Distribute(VerifiedBackup backup, Coverage coverage) implements Step {}
 
   /** Finishes the backup, and clears the recorded failure if {@code endsFailure}. */
-  record Succeed(Good backup, boolean endsFailure) implements Step {}
+  record Succeed(VerifiedBackup backup, boolean endsFailure) implements Step {}
 
   /** @param saved see {@link BackupState.Failure} */
   record Fail(String message, boolean saved) implements Step {}
@@ -60,7 +60,7 @@ record SavePlan(Volumes volumes, String reason, Duration reuse, Optional<Good> l
       case SKIPPED -> new SaveStore(reason, new StoreOnly());
       case INCLUDED -> {
         var oldest = failing ? now.minus(reuse) : now;
-        var last = lastGood.map(Good::manifest);
+        var last = lastGood.map(VerifiedBackup::manifest);
         yield new CopyVolumes(new Moment(last.map(Manifest::taken).filter(oldest::isBefore).orElse(oldest),
             last.map(Manifest::revision).orElse(0L)));
       }

@@ -4,8 +4,8 @@ import dev.keelson.api.etcd.backup.StoreState;
 import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.operations.backup.BackupState.Failure;
-import dev.keelson.orchestrator.operations.backup.BackupState.Good;
 import dev.keelson.orchestrator.operations.backup.BackupState.Incomplete;
+import dev.keelson.orchestrator.operations.backup.BackupState.VerifiedBackup;
 import dev.keelson.orchestrator.operations.backup.SavePlan.Step;
 import dev.keelson.orchestrator.operations.backup.destination.BackupNames;
 import dev.keelson.orchestrator.operations.backup.destination.BackupTarget;
@@ -14,7 +14,7 @@ import dev.keelson.orchestrator.operations.backup.destination.Retention;
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.s3.S3Url;
 import dev.keelson.orchestrator.operations.backup.volume.VolumeBackups;
-import dev.keelson.orchestrator.operations.backup.volume.VolumeBackups.Checked;
+import dev.keelson.orchestrator.operations.backup.volume.VolumeBackups.CheckResult;
 import dev.keelson.orchestrator.operations.shared.Records;
 import java.io.Closeable;
 import java.io.IOException;
@@ -60,7 +60,7 @@ public final class Saver {
    * @param asConfigured whether the targets are the server's own; only then is the outcome recorded as its status
    * @param interval the backup interval; zero for a manual backup
    */
-  private record Order(BackupFlags targets, boolean asConfigured, Duration interval) {}
+  private record SaveRequest(BackupFlags targets, boolean asConfigured, Duration interval) {}
 
   /** Creates a saver that skips volumes. If any are chosen, its backups do not count as good. */
   public Saver(ServerFiles files, Source source, DiskSpace space, InstantSource clock, Consumer<String> progress) {
@@ -85,13 +85,13 @@ public final class Saver {
   }
 
   /** Takes the lock, and throws if another backup of this server holds it until the timeout. */
-  public Closeable lock(Duration limit) throws IOException, InterruptedException {
-    return locks.take(volumes.isPresent(), limit).orElseThrow(BackupLocks::busy);
+  public Closeable lock(Duration timeout) throws IOException, InterruptedException {
+    return locks.acquire(volumes.isPresent(), timeout).orElseThrow(BackupLocks::busy);
   }
 
   /** Takes the lock; empty if another backup holds it longer than the store's backup may wait. */
   Optional<Closeable> tryLock() throws IOException, InterruptedException {
-    return locks.take(volumes.isPresent(), interimAfter);
+    return locks.acquire(volumes.isPresent(), interimAfter);
   }
 
   /**
@@ -108,13 +108,13 @@ public final class Saver {
    */
   Saved save(BackupFlags targets, String reason, boolean asConfigured, Duration interval) throws InterruptedException {
     var plan = plan(targets, reason, interval);
-    return run(plan, plan.first(writer.clock().instant()), new Order(targets, asConfigured, interval));
+    return run(plan, plan.first(writer.clock().instant()), new SaveRequest(targets, asConfigured, interval));
   }
 
   /** Repeats the upload of the last good backup, and the deletion of old ones. */
-  void distribute(BackupFlags targets, Good backup, Duration interval) throws InterruptedException {
+  void distribute(BackupFlags targets, VerifiedBackup backup, Duration interval) throws InterruptedException {
     var _ = run(plan(targets, backup.manifest().reason(), interval),
-        new SavePlan.Distribute(backup, new SavePlan.Complete()), new Order(targets, true, interval));
+        new SavePlan.Distribute(backup, new SavePlan.Complete()), new SaveRequest(targets, true, interval));
   }
 
   private SavePlan plan(BackupFlags targets, String reason, Duration interval) {
@@ -123,18 +123,18 @@ public final class Saver {
         state.lastGood(), state.failure().isPresent());
   }
 
-  private Saved run(SavePlan plan, Step first, Order order) throws InterruptedException {
+  private Saved run(SavePlan plan, Step first, SaveRequest request) throws InterruptedException {
     var began = first instanceof SavePlan.CopyVolumes copying ? copying.since().time() : Instant.EPOCH;
     for (var step = first; ; ) {
       try {
         switch (step) {
-          case SavePlan.CopyVolumes(var since) -> step = plan.afterVolumes(copyVolumes(order, since),
-              reusableIncomplete(order.targets()), writer.clock().instant());
+          case SavePlan.CopyVolumes(var since) -> step = plan.afterVolumes(copyVolumes(request, since),
+              reusableIncomplete(request.targets()), writer.clock().instant());
           case SavePlan.SaveStore(var reason, var coverage) ->
-              step = new SavePlan.Distribute(saveStore(order.targets(), reason, began), coverage);
-          case SavePlan.Distribute due -> step = SavePlan.afterDistribution(due, distribute(order, due));
+              step = new SavePlan.Distribute(saveStore(request.targets(), reason, began), coverage);
+          case SavePlan.Distribute due -> step = SavePlan.afterDistribution(due, distribute(request, due));
           case SavePlan.Succeed(var backup, var endsFailure) -> {
-            if (endsFailure && order.asConfigured()) {
+            if (endsFailure && request.asConfigured()) {
               state.clearFailure();
             }
             return new Saved(backup.manifest(), backup.file(), backup.bytes());
@@ -142,16 +142,16 @@ public final class Saver {
           case SavePlan.Fail(var message, var _) -> throw new UserError(message);
         }
       } catch (IOException | RuntimeException failed) {
-        throw failure(failed, order, step instanceof SavePlan.Fail fail && fail.saved());
+        throw recordFailure(failed, request, step instanceof SavePlan.Fail fail && fail.saved());
       }
     }
   }
 
-  private UserError failure(Exception failed, Order order, boolean saved) {
+  private UserError recordFailure(Exception failed, SaveRequest request, boolean saved) {
     var error = new UserError(Causes.of(failed), failed);
     try {
       // A server that is stopped interrupts its backup, and takes it after its next start.
-      if (order.asConfigured() && !Thread.currentThread().isInterrupted()) {
+      if (request.asConfigured() && !Thread.currentThread().isInterrupted()) {
         state.record(new Failure(writer.clock().instant().toString(), Causes.of(failed), saved));
       }
     } catch (IOException unwritable) {
@@ -160,16 +160,16 @@ public final class Saver {
     return error;
   }
 
-  private Optional<String> copyVolumes(Order order, Moment since) throws IOException, InterruptedException {
-    var targets = order.targets();
+  private Optional<String> copyVolumes(SaveRequest request, Moment since) throws IOException, InterruptedException {
+    var targets = request.targets();
     var _ = writer.files().requireSecret();
     state.requireDisk(targets.directory().directory());
-    return copy(targets, owner(targets), since, order.interval(), () -> saveInterim(targets, since.time()));
+    return copyAndWait(targets, owner(targets), since, request.interval(), () -> saveInterim(targets, since.time()));
   }
 
-  private Optional<String> copy(BackupFlags targets, String owner, Moment since, Duration interval,
+  private Optional<String> copyAndWait(BackupFlags targets, String owner, Moment since, Duration interval,
       VolumeWait.Task interim) throws IOException, InterruptedException {
-    var round = new VolumeBackups.Round(owner, state.attempt(), since);
+    var round = new VolumeBackups.CopyRequest(owner, state.attemptId(), since);
     var lacking = VolumeWait.beforeBackup(locks, interimAfter, interval, interim)
         .await(() -> volumes.orElseThrow().copy(targets.volumes().orElseThrow(), round));
     if (lacking.isEmpty()) {
@@ -196,7 +196,8 @@ public final class Saver {
     return writer.fingerprint(targets);
   }
 
-  private Good saveStore(BackupFlags targets, String reason, Instant since) throws IOException, InterruptedException {
+  private VerifiedBackup saveStore(BackupFlags targets, String reason, Instant since) throws IOException,
+      InterruptedException {
     var secret = writer.files().requireSecret();
     var contents = writer.files().contents();
     var fingerprint = writer.fingerprint(targets, secret, contents);
@@ -204,9 +205,10 @@ public final class Saver {
     state.requireDisk(directory);
     long owner = since.equals(Instant.EPOCH) ? 0 : Manifest.ownerId(owner(targets));
     var saved =
-        writer.write(directory, secret, contents, reason, since, owner, (draft, name) -> draft.keepAs(name).toString());
+        writer.write(directory, secret, contents, reason, since, owner, (draft, name) -> draft.commitAs(name)
+            .toString());
     state.record(BackupDisk.of(directory));
-    return new Good(saved.manifest(), saved.location(), saved.bytes(), fingerprint);
+    return new VerifiedBackup(saved.manifest(), saved.location(), saved.bytes(), fingerprint);
   }
 
   /** Saves and uploads the store while volumes take long. The caller does not hold the store's lock. */
@@ -215,8 +217,8 @@ public final class Saver {
   }
 
   private void saveInterim(BackupFlags targets, Instant since) throws InterruptedException {
-    try (Closeable _ = locks::leaveStore) {
-      locks.enterStore();
+    try (Closeable _ = locks::unlockStore) {
+      locks.lockStore();
       var backup = saveStore(targets, Manifest.INTERIM, since);
       writer.progress().accept("The volumes take long, so the store was saved meanwhile in " + backup.file());
       try {
@@ -231,11 +233,11 @@ public final class Saver {
   }
 
   /** A backup counts as good, and replaces older ones, only after its volumes were checked. */
-  private SavePlan.Distribution distribute(Order order, SavePlan.Distribute step) throws InterruptedException {
+  private SavePlan.Distribution distribute(SaveRequest request, SavePlan.Distribute step) throws InterruptedException {
     var manifest = step.backup().manifest();
     var loss = Optional.<SavePlan.Distribution>empty();
     try {
-      var checked = uploadAndCheck(order, step);
+      var checked = uploadAndCheck(request, step);
       loss = checked.loss().map(SavePlan.FoundLoss::new);
       if (loss.isEmpty()) {
         record(step, false);
@@ -247,9 +249,9 @@ public final class Saver {
       }
       // Retries that each find a loss must not fill the disk. The last good backup stays in any case.
       if (loss.isEmpty() || state.failure().isPresent()) {
-        pruneDirectory(order.targets(), manifest);
-        pruneBucket(order.targets(), manifest);
-        var _ = pruneVolumes(order, manifest, checked);
+        pruneDirectory(request.targets(), manifest);
+        pruneBucket(request.targets(), manifest);
+        var _ = pruneVolumes(request, manifest, checked);
       }
       if (step.coverage() instanceof SavePlan.Lacking) {
         record(step, true);
@@ -260,18 +262,19 @@ public final class Saver {
     }
   }
 
-  private Checked uploadAndCheck(Order order, SavePlan.Distribute step) throws IOException, InterruptedException {
+  private CheckResult uploadAndCheck(SaveRequest request, SavePlan.Distribute step) throws IOException,
+      InterruptedException {
     var manifest = step.backup().manifest();
     try {
-      upload(order.targets(), manifest);
-      return checkVolumes(order, manifest);
+      upload(request.targets(), manifest);
+      return checkVolumes(request, manifest);
     } catch (IOException | RuntimeException failed) {
       // The schedule repeats only this step, and the directory must not fill up while the bucket is unreachable.
-      if (order.targets().volumes().isPresent() && step.coverage() instanceof SavePlan.Complete) {
+      if (request.targets().volumes().isPresent() && step.coverage() instanceof SavePlan.Complete) {
         state.keepLastChecked();
       }
       record(step, false);
-      pruneDirectory(order.targets(), manifest);
+      pruneDirectory(request.targets(), manifest);
       throw failed;
     }
   }
@@ -305,26 +308,27 @@ public final class Saver {
     }
   }
 
-  private Checked checkVolumes(Order order, Manifest own) throws IOException, InterruptedException {
-    var series = series(order, own);
-    return series.isEmpty() ? Checked.NOTHING : afterBackup(order, own)
-        .await(() -> volumes.orElseThrow().check(order.targets().volumes().orElseThrow(), series.get()));
+  private CheckResult checkVolumes(SaveRequest request, Manifest own) throws IOException, InterruptedException {
+    var series = series(request, own);
+    return series.isEmpty() ? CheckResult.NOTHING : afterBackup(request, own)
+        .await(() -> volumes.orElseThrow().check(request.targets().volumes().orElseThrow(), series.get()));
   }
 
-  private int pruneVolumes(Order order, Manifest own, Checked checked) throws IOException, InterruptedException {
-    var series = series(order, own);
-    return series.isEmpty() ? 0 : afterBackup(order, own)
-        .await(() -> volumes.orElseThrow().prune(order.targets().volumes().orElseThrow(), series.get(), checked));
+  private int pruneVolumes(SaveRequest request, Manifest own, CheckResult checked) throws IOException,
+      InterruptedException {
+    var series = series(request, own);
+    return series.isEmpty() ? 0 : afterBackup(request, own)
+        .await(() -> volumes.orElseThrow().prune(request.targets().volumes().orElseThrow(), series.get(), checked));
   }
 
-  private VolumeWait afterBackup(Order order, Manifest own) {
-    return VolumeWait.afterBackup(locks, order.interval(),
-        () -> saveInterim(order.targets(), Instant.ofEpochSecond(own.volumesSince())));
+  private VolumeWait afterBackup(SaveRequest request, Manifest own) {
+    return VolumeWait.afterBackup(locks, request.interval(),
+        () -> saveInterim(request.targets(), Instant.ofEpochSecond(own.volumesSince())));
   }
 
   /** Returns the retained backups whose volume copies must stay; empty if volumes must not be checked or pruned. */
-  private Optional<VolumeBackups.Series> series(Order order, Manifest own) throws IOException {
-    var targets = order.targets();
+  private Optional<VolumeBackups.Series> series(SaveRequest request, Manifest own) throws IOException {
+    var targets = request.targets();
     if (volumes.isEmpty() || targets.volumes().isEmpty()) {
       return Optional.empty();
     }
@@ -336,19 +340,19 @@ public final class Saver {
     if (bucket.isPresent()) {
       retained.addAll(new Retention(bucket.get(), own).moments());
     }
-    return Optional.of(new VolumeBackups.Series(owner(targets), retained, order.interval()));
+    return Optional.of(new VolumeBackups.Series(owner(targets), retained, request.interval()));
   }
 
   /** Saves a backup that retention never deletes. {@code location} is a file, a directory or an {@code s3://} URL. */
   public Saved saveAs(String location, BackupFlags targets) throws IOException, InterruptedException {
-    if (S3Url.isOne(location)) {
+    if (S3Url.isS3Url(location)) {
       var url = S3Url.parse(location);
       var bucket = targets.s3().target(url.parent(), state.scratch());
       if (!url.name().isEmpty() && bucket.has(url.name())) {
         throw exists(location);
       }
       return writeNamed(state.scratch().resolveSibling(""), targets, (draft, standard) -> {
-        var name = url.name().isEmpty() ? StoreWriter.kept(standard) : url.name();
+        var name = url.name().isEmpty() ? StoreWriter.manualName(standard) : url.name();
         bucket.upload(draft.file(), name);
         return bucket.location(name);
       });
@@ -359,16 +363,16 @@ public final class Saver {
       throw exists(location);
     }
     return writeNamed(isDirectory ? path : path.resolveSibling(""), targets, (draft, standard) ->
-        draft.keepAs(isDirectory ? StoreWriter.kept(standard) : path.getFileName().toString()).toString());
+        draft.commitAs(isDirectory ? StoreWriter.manualName(standard) : path.getFileName().toString()).toString());
   }
 
-  private Saved writeNamed(Path directory, BackupFlags targets, StoreWriter.Keeper keeper)
+  private Saved writeNamed(Path directory, BackupFlags targets, StoreWriter.Committer keeper)
       throws IOException, InterruptedException {
     var secret = writer.files().requireSecret();
     boolean copies = volumes.isPresent() && targets.volumes().isPresent();
     var began = copies ? writer.clock().instant() : Instant.EPOCH;
     // The schedule, if there is one, saves the store meanwhile.
-    var lacking = copies ? copy(targets, VolumeBackups.PINNED, Moment.END, Duration.ZERO, () -> { })
+    var lacking = copies ? copyAndWait(targets, VolumeBackups.PINNED, Moment.END, Duration.ZERO, () -> { })
         : Optional.<String>empty();
     var saved = writer.write(directory, secret, writer.files().contents(),
         lacking.isEmpty() ? "manual" : Manifest.INCOMPLETE, began, copies ? Manifest.ownerId(VolumeBackups.PINNED) : 0,
@@ -381,12 +385,12 @@ public final class Saver {
 
   /** Deletes old backups in the targets; returns how many. */
   public int prune(BackupFlags targets, Path scratch) throws IOException, InterruptedException {
-    var own = state.latest().map(Good::manifest);
+    var own = state.latest().map(VerifiedBackup::manifest);
     if (own.isEmpty()) {
       return 0;
     }
-    var order = new Order(targets, false, Duration.ZERO);
-    var checked = checkVolumes(order, own.get());
+    var request = new SaveRequest(targets, false, Duration.ZERO);
+    var checked = checkVolumes(request, own.get());
     if (checked.loss().isPresent()) {
       throw new UserError(checked.loss().get() + " (take another backup)");
     }
@@ -395,7 +399,7 @@ public final class Saver {
     if (bucket.isPresent()) {
       deleted += prune(bucket.get(), own.get(), targets.keep(), Optional.empty());
     }
-    return deleted + pruneVolumes(order, own.get(), checked);
+    return deleted + pruneVolumes(request, own.get(), checked);
   }
 
   private int prune(BackupTarget target, Manifest own, int keep, Optional<String> verified) throws IOException {

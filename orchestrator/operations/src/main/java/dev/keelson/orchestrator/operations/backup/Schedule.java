@@ -4,7 +4,7 @@ import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
 import dev.keelson.base.time.Backoff;
 import dev.keelson.orchestrator.operations.backup.BackupState.Failure;
-import dev.keelson.orchestrator.operations.backup.BackupState.Good;
+import dev.keelson.orchestrator.operations.backup.BackupState.VerifiedBackup;
 import dev.keelson.orchestrator.operations.backup.volume.VolumeSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ final class Schedule {
   private final Consumer<String> failures;
   private Optional<Failure> reported = Optional.empty();
   private int failuresInARow;
-  private Optional<Instant> interim = Optional.empty();
+  private Optional<Instant> lastInterim = Optional.empty();
   private volatile @Nullable Instant dueSince;
   /** A failure that could not be written, because the disk is full. */
   private volatile @Nullable Failure unrecorded;
@@ -65,11 +65,11 @@ final class Schedule {
     return interval.isZero() ? Optional.empty() : targets.volumes().map(VolumeSettings::base);
   }
 
-  Optional<Good> lastGood() {
+  Optional<VerifiedBackup> lastGood() {
     return state.lastGood();
   }
 
-  Optional<BackupState.Rehearsed> rehearsed() {
+  Optional<BackupState.LastRehearsal> rehearsed() {
     return state.rehearsed();
   }
 
@@ -85,8 +85,8 @@ final class Schedule {
 
   /** Takes a backup or retries a failed one, if that is due. */
   void tick() throws InterruptedException {
-    report();
-    var due = reason();
+    logNewFailure();
+    var due = dueReason();
     if (due.isEmpty() || dueSince == null) {
       dueSince = due.isEmpty() ? null : clock.instant();
     }
@@ -94,7 +94,7 @@ final class Schedule {
     var pause = Collections.min(List.of(RETRIES.after(failuresInARow), interval));
     if (failure.isPresent() ? hasPassed(pause, Instant.parse(failure.get().time())) : due.isPresent()) {
       attempt();
-      report();
+      logNewFailure();
     }
   }
 
@@ -107,8 +107,8 @@ final class Schedule {
         try (var _ = lock.get()) {
           saveOrDistribute();
         }
-      } else if (interim.filter(time -> !hasPassed(interval, time)).isEmpty()) { // a command waits for volumes
-        interim = Optional.of(clock.instant());
+      } else if (lastInterim.filter(time -> !hasPassed(interval, time)).isEmpty()) { // a command waits for volumes
+        lastInterim = Optional.of(clock.instant());
         saver.saveInterim(targets);
       }
     } catch (IOException | UserError failed) {
@@ -124,7 +124,7 @@ final class Schedule {
   private void saveOrDistribute() throws InterruptedException {
     // The command that held the lock may have saved one.
     var failure = state.failure();
-    var reason = reason().or(() -> failure.filter(last -> !last.saved()).map(_ -> "scheduled"));
+    var reason = dueReason().or(() -> failure.filter(last -> !last.saved()).map(_ -> "scheduled"));
     if (reason.isPresent()) {
       LOG.info("Saved the backup {}", saver.save(targets, reason.get(), true, interval).location());
     } else if (failure.isPresent()) {
@@ -135,7 +135,7 @@ final class Schedule {
   }
 
   /** Why a backup is due; empty if none is. */
-  private Optional<String> reason() {
+  private Optional<String> dueReason() {
     var last = lastGood().filter(good -> Files.exists(Path.of(good.file())));
     if (last.isEmpty() || hasPassed(interval, last.get().manifest().taken())) {
       return Optional.of("scheduled");
@@ -148,7 +148,7 @@ final class Schedule {
     return Duration.between(since, clock.instant()).abs().compareTo(time) >= 0;
   }
 
-  private void report() {
+  private void logNewFailure() {
     var failure = failure();
     if (failure.isEmpty()) {
       failuresInARow = 0;

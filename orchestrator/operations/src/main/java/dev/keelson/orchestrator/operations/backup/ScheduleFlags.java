@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 
 /** The flags of {@code keelson server} for backups. */
 public final class ScheduleFlags {
-  static final Duration USUAL_INTERVAL = Duration.ofHours(6);
+  static final Duration DEFAULT_INTERVAL = Duration.ofHours(6);
 
   @Option(names = "--backup-interval", paramLabel = "TIME", defaultValue = "${env:KEELSON_BACKUP_INTERVAL}",
       converter = Period.class,
@@ -38,14 +38,14 @@ public final class ScheduleFlags {
   private @Nullable CommandSpec server;
 
   /** Parses the backup flags among a server's flags. Each has the form {@code --NAME=VALUE}. */
-  public static ScheduleFlags among(List<String> flags) {
+  public static ScheduleFlags parseFrom(List<String> flags) {
     return CommandLine.populateCommand(
         new ScheduleFlags(), flags.stream().filter(flag -> flag.startsWith("--backup-")).toArray(String[]::new));
   }
 
   /** Zero if no backups are scheduled. */
   Duration interval() {
-    return interval != null ? interval : targets.isGiven() || passphrase != null ? USUAL_INTERVAL : Duration.ZERO;
+    return interval != null ? interval : targets.isGiven() || passphrase != null ? DEFAULT_INTERVAL : Duration.ZERO;
   }
 
   NamedFiles namedFiles() {

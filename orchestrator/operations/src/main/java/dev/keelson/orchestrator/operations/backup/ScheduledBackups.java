@@ -46,7 +46,7 @@ public record ScheduledBackups(ScheduleFlags flags, ServerFiles files, String na
         message -> events.record(node, EventType.WARNING, "BackupFailed", "Backup failed: " + message));
     var report = new BackupReport(schedule, clock);
     member.reports().extend(report::addTo);
-    server.work().add(report.families());
+    server.workMetrics().add(report.families());
     if (flags.interval().isPositive()) {
       var pause = TICK.compareTo(schedule.interval()) < 0 ? TICK : schedule.interval();
       // It needs a platform thread, because it compresses and reads RocksDB for a long time.

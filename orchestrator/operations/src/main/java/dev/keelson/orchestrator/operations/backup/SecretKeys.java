@@ -18,17 +18,17 @@ import java.util.stream.Stream;
 /** Checks that a backup can decrypt its Secrets. A running server would not notice a missing key file. */
 final class SecretKeys {
   private static final String SECRETS = "/registry/secrets/";
-  private static final String AFTER_SECRETS = "/registry/secrets0";
+  private static final String SECRETS_RANGE_END = "/registry/secrets0";
 
   private SecretKeys() {}
 
   /** Throws a {@link UserError} if a key is missing. {@code contents} were read before {@code store} was opened. */
   static void require(Contents contents, StoreState store, Path certDir) throws IOException {
     var texts = texts(contents);
-    var now = SharedKeyFiles.read(certDir);
-    if (!Objects.equals(now.get(SharedKeyFiles.GENERATION), contents.keys().get(SharedKeyFiles.GENERATION))) {
+    var currentFiles = SharedKeyFiles.read(certDir);
+    if (!Objects.equals(currentFiles.get(SharedKeyFiles.GENERATION), contents.keys().get(SharedKeyFiles.GENERATION))) {
       // A key that a rotation has added since is in the store before the first Secret that it encrypts.
-      texts.add(now.getOrDefault(SharedKeyFiles.ENCRYPTION, ""));
+      texts.add(currentFiles.getOrDefault(SharedKeyFiles.ENCRYPTION, ""));
     }
     search(texts, store).missing().ifPresent(key -> {
       throw new UserError("Secrets are encrypted with the " + key + ", which this server's files lack, so a backup"
@@ -44,7 +44,7 @@ final class SecretKeys {
 
   private static KeySearch search(List<String> texts, StoreState store) {
     var search = new KeySearch(texts.stream().flatMap(SecretKeys::config).toList());
-    store.forEach(SECRETS, AFTER_SECRETS, (key, value) -> search.add(new Stored(key, value, 0)));
+    store.forEach(SECRETS, SECRETS_RANGE_END, (key, value) -> search.add(new Stored(key, value, 0)));
     return search;
   }
 

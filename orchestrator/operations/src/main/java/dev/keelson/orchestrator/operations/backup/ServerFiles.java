@@ -40,7 +40,7 @@ public record ServerFiles(Path dataDirectory, Path certDir, Optional<Path> confi
     if (passphrase.isEmpty() && Files.notExists(certDir.resolve(JoinToken.SERVER_FILE))) {
       try {
         var _ = server.post(JoinTokens.SERVER_TOKEN_PATH, JsonNodeFactory.instance.objectNode());
-      } catch (Refusal cannot) {
+      } catch (Refusal refused) {
         // The backup fails for lack of a secret, with the remedy.
       }
     }

@@ -33,8 +33,8 @@ record StoreWriter(ServerFiles files, Saver.Source source, DiskSpace space, Inst
 
   /** Moves a verified backup to its final location, and returns that location. */
   @FunctionalInterface
-  interface Keeper {
-    String keep(Draft draft, String standardName) throws IOException;
+  interface Committer {
+    String keep(PartialBackup draft, String standardName) throws IOException;
   }
 
   /** Hashes the secret, keys and targets, whose change makes a new backup due; empty if they are unreadable. */
@@ -63,11 +63,11 @@ record StoreWriter(ServerFiles files, Saver.Source source, DiskSpace space, Inst
    * @param owner see {@link Manifest#volumesOwner}
    */
   Saver.Saved write(Path directory, BackupSecret secret, Contents contents, String reason, Instant since, long owner,
-      Keeper keeper) throws IOException, InterruptedException {
+      Committer committer) throws IOException, InterruptedException {
     try (var store = source.open()) {
       var manifest = manifest(store, reason, since, owner, secret, directory);
       SecretKeys.require(contents, store, files.certDir());
-      try (var draft = Draft.create(directory, BackupNames.prefix(manifest), space, progress)) {
+      try (var draft = PartialBackup.create(directory, BackupNames.prefix(manifest), space, progress)) {
         BackupWriter.write(draft, manifest, secret, contents, store::writeTo);
         try (var written = BackupFile.open(draft.file())) {
           written.unlock(secret).verify();
@@ -76,7 +76,7 @@ record StoreWriter(ServerFiles files, Saver.Source source, DiskSpace space, Inst
               + " disk, or choose another directory", damaged);
         }
         long bytes = Files.size(draft.file());
-        return new Saver.Saved(manifest, keeper.keep(draft, BackupNames.of(manifest)), bytes);
+        return new Saver.Saved(manifest, committer.keep(draft, BackupNames.of(manifest)), bytes);
       }
     }
   }
@@ -93,14 +93,14 @@ record StoreWriter(ServerFiles files, Saver.Source source, DiskSpace space, Inst
       var manifest = new Manifest(cluster, storeId, time.toString(), store.revision(), Product.version(), server,
           reason, secret.tokenId(), since.getEpochSecond(), owner);
       var name = BackupNames.of(manifest);
-      if (!Files.exists(directory.resolve(name)) && !Files.exists(directory.resolve(kept(name)))) {
+      if (!Files.exists(directory.resolve(name)) && !Files.exists(directory.resolve(manualName(name)))) {
         return manifest;
       }
     }
   }
 
   /** Returns a variant of the name that retention never deletes. */
-  static String kept(String standardName) {
+  static String manualName(String standardName) {
     return standardName.replace(BackupNames.SUFFIX, "-manual" + BackupNames.SUFFIX);
   }
 }

@@ -21,12 +21,12 @@ import java.util.Comparator;
  */
 public record TrialRestore(Path scratch, DiskSpace space) {
   /** A store takes more room than its backup, which is compressed harder. */
-  private static final int GROWTH = 4;
+  private static final int SIZE_FACTOR = 4;
 
   /** Throws a {@link UserError} if the store does not open, is of another revision, or cannot decrypt its Secrets. */
   public SavedVolumes run(BackupFile backup, UnlockedBackup unlocked) throws IOException {
     if (Files.exists(space.dataDirectory())) {
-      space.require(scratch, GROWTH * backup.bytes());
+      space.require(scratch, SIZE_FACTOR * backup.bytes());
     }
     var directory = Files.createTempDirectory(scratch, "keelson-rehearsal-");
     // The restored store is not encrypted, so a signal must not leave it behind.

@@ -34,11 +34,11 @@ record VolumeWait(BackupLocks locks, Duration first, Duration period, Task saveS
   }
 
   private static Duration period(Duration interval) {
-    return interval.isZero() ? ScheduleFlags.USUAL_INTERVAL : Collections.max(List.of(interval, Saver.INTERIM_AFTER));
+    return interval.isZero() ? ScheduleFlags.DEFAULT_INTERVAL : Collections.max(List.of(interval, Saver.INTERIM_AFTER));
   }
 
   <T> T await(Callable<T> work) throws IOException, InterruptedException {
-    boolean wasLocked = locks.leaveStore();
+    boolean wasLocked = locks.unlockStore();
     var task = new FutureTask<>(work);
     Threads.startPlatform("backup volumes", task);
     try {
@@ -46,7 +46,7 @@ record VolumeWait(BackupLocks locks, Duration first, Duration period, Task saveS
         try {
           var result = task.get(wait.toMillis(), TimeUnit.MILLISECONDS);
           if (wasLocked) {
-            locks.enterStore();
+            locks.lockStore();
           }
           return result;
         } catch (TimeoutException _) {

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public record ExpiryWarnings(
     String server, ServerCertificates certificates, EventRecorder events, InstantSource clock) {
   private static final Logger LOG = LoggerFactory.getLogger(ExpiryWarnings.class);
-  private static final Duration AHEAD = Duration.ofDays(30);
+  private static final Duration WARNING_PERIOD = Duration.ofDays(30);
 
   /** Events are deleted after an hour. */
   private static final Duration PERIOD = Duration.ofMinutes(50);
@@ -32,7 +32,7 @@ public record ExpiryWarnings(
     var node = Node.TYPE.create();
     node.editMetadata().setName(server).setUid(server); // kubectl finds a node's events by this uid
     for (var each : certificates.list()) {
-      each.expires().filter(end -> !each.renewsItself() && end.isBefore(now.plus(AHEAD))).ifPresent(end -> {
+      each.expires().filter(end -> !each.renewsItself() && end.isBefore(now.plus(WARNING_PERIOD))).ifPresent(end -> {
         var message = "Certificate " + each.file() + " of server " + server
             + (end.isAfter(now) ? " expires at " : " expired at ") + end + ": " + each.remedy();
         LOG.warn("{}", message);

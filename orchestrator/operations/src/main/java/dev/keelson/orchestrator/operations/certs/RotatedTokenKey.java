@@ -45,11 +45,11 @@ record RotatedTokenKey(ApiClient client, Supplier<ClusterKeys> keys, KeyRotation
     var old = tokenSecrets(client).stream().filter(this::hasOldToken).toList();
     if (stage == KeyRotation.Stage.NONE) {
       // The controller fills in a missing token.
-      old.forEach(secret -> Fields.put(client, secret, "token", ""));
+      old.forEach(secret -> FieldPatches.put(client, secret, "token", ""));
     }
     var names = old.stream().map(ObjectKey::of).map(key -> key.namespace() + "/" + key.name()).toList();
     return old.isEmpty() ? List.of() : List.of((stage == KeyRotation.Stage.NONE ? "Replaced" : "--finish will replace")
-        + " the token in " + RotationProgress.named("Secret", names) + "; copies of it then stop working.");
+        + " the token in " + RotationProgress.listNames("Secret", names) + "; copies of it then stop working.");
   }
 
   private boolean hasOldToken(Secret secret) {

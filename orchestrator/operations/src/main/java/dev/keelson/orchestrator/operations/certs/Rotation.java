@@ -42,14 +42,14 @@ record Rotation(RotatedKey key, KeyHandover handover, Path certDir, ApiClient cl
   RotationProgress advance() throws IOException {
     // Read the stage first: if no server is behind afterwards, all have reached it.
     if (stage() == Stage.TRUSTING) {
-      var waiting = runningServers();
+      var waiting = waitForRunningServers();
       if (waiting.isPresent()) {
         return waiting.get();
       }
       var _ = key.publish(Stage.TRUSTING);
       change(Stage.TRUSTING, key.files()::sign);
     }
-    return spread(false);
+    return propagate(false);
   }
 
   /** Retires the old key; with {@code force}, also if servers or nodes depend on it. */
@@ -59,44 +59,44 @@ record Rotation(RotatedKey key, KeyHandover handover, Path certDir, ApiClient cl
       throw Refusals.badRequest("the old key still signs: run \"keelson certs " + key.command() + "\" first");
     }
     if (stage == Stage.SIGNING) {
-      var waiting = runningServers().or(() -> force ? Optional.empty() : dependents());
+      var waiting = waitForRunningServers().or(() -> force ? Optional.empty() : waitForDependents());
       if (waiting.isPresent()) {
         return waiting.get();
       }
       change(Stage.SIGNING, key.files()::retire);
     }
-    return spread(force);
+    return propagate(force);
   }
 
-  private Optional<RotationProgress> dependents() {
-    var servers = servers(false);
-    var nodes = askNodes();
+  private Optional<RotationProgress> waitForDependents() {
+    var servers = laggingServers(false);
+    var nodes = annotateAndFindLaggards();
     if (!servers.isEmpty() || !nodes.absent().isEmpty()) {
       throw Refusals.badRequest("the old key is still needed by " + (servers.isEmpty()
-          ? RotationProgress.named("node", nodes.absent()) : RotationProgress.named("server", servers))
+          ? RotationProgress.listNames("node", nodes.absent()) : RotationProgress.listNames("server", servers))
           + ": start or remove what is down, or add --force, after which it may have to join again");
     }
     return RotationProgress.waiting("node", nodes.expected());
   }
 
-  private RotationProgress spread(boolean force) throws IOException {
+  private RotationProgress propagate(boolean force) throws IOException {
     var stage = stage();
-    var waiting = runningServers();
+    var waiting = waitForRunningServers();
     if (waiting.isPresent()) {
       return waiting.get();
     }
     var notes = new ArrayList<>(key.publish(stage));
-    var nodes = askNodes();
-    var servers = servers(false);
+    var nodes = annotateAndFindLaggards();
+    var servers = laggingServers(false);
     if (!force && !nodes.expected().isEmpty()) {
-      return new RotationProgress(RotationProgress.named("node", nodes.expected()), notes);
+      return new RotationProgress(RotationProgress.listNames("node", nodes.expected()), notes);
     }
     if (!servers.isEmpty()) {
-      notes.add("Not updated yet, because down: " + RotationProgress.named("server", servers) + ".");
+      notes.add("Not updated yet, because down: " + RotationProgress.listNames("server", servers) + ".");
     }
     if (!nodes.absent().isEmpty()) {
       notes.add("Not updated yet, because not Ready or started with --kubeconfig: "
-          + RotationProgress.named("node", nodes.absent()) + ".");
+          + RotationProgress.listNames("node", nodes.absent()) + ".");
     }
     return new RotationProgress("", notes);
   }
@@ -110,20 +110,20 @@ record Rotation(RotatedKey key, KeyHandover handover, Path certDir, ApiClient cl
     handover.publish(files -> key.files().stage(files) == from ? step.of(files) : Map.of());
   }
 
-  private Optional<RotationProgress> runningServers() {
-    return RotationProgress.waiting("server", servers(true));
+  private Optional<RotationProgress> waitForRunningServers() {
+    return RotationProgress.waiting("server", laggingServers(true));
   }
 
-  private List<String> servers(boolean connected) {
-    return handover.behind().stream().filter(server -> server.connected() == connected)
+  private List<String> laggingServers(boolean connected) {
+    return handover.laggingServers().stream().filter(server -> server.connected() == connected)
         .map(KeyHandover.Server::name).toList();
   }
 
-  private Laggards askNodes() {
+  private Laggards annotateAndFindLaggards() {
     var id = key.id();
     var laggards = new Laggards(new ArrayList<>(), new ArrayList<>());
     for (var node : client.list(Node.TYPE, Selection.ALL, Rotation::trim)) {
-      Fields.annotate(client, node, key.nodes().wantedAnnotation(), id);
+      FieldPatches.annotate(client, node, key.nodes().wantedAnnotation(), id);
       var used = key.nodes().used(node);
       if (!used.equals(id)) {
         boolean isReady = node.status().isTrue("Ready");

@@ -18,11 +18,11 @@ public record RotationProgress(String waitingFor, List<String> notes) {
 
   /** Returns a progress that waits for these servers or nodes; empty if there are none. */
   static Optional<RotationProgress> waiting(String kind, List<String> names) {
-    return names.isEmpty() ? Optional.empty() : Optional.of(new RotationProgress(named(kind, names), List.of()));
+    return names.isEmpty() ? Optional.empty() : Optional.of(new RotationProgress(listNames(kind, names), List.of()));
   }
 
   /** Such as "node a" or "nodes a, b". */
-  static String named(String kind, List<String> names) {
+  static String listNames(String kind, List<String> names) {
     return kind + (names.size() == 1 ? " " : "s ") + String.join(", ", names.stream().limit(NAMED_MAX).toList())
         + (names.size() > NAMED_MAX ? " and " + (names.size() - NAMED_MAX) + " more" : "");
   }

@@ -45,10 +45,10 @@ public record RotationRoutes(ServerCertificates certificates, KeyHandover handov
 
   /** Adds the routes to the server at {@code url}, and its flags to its report; {@code client} may do everything. */
   public void addTo(ApiServer server, MemberReports reports, ApiClient client, String url, InstantSource clock) {
-    for (var key : List.of(new RotatedAuthorities(client, server.keys(), url, clock),
+    for (var key : List.of(new RotatedCas(client, server.keys(), url, clock),
         new RotatedTokenKey(client, server.keys(), new TokenKeyRotation()))) {
       var rotation = new Rotation(key, handover, certificates.certDir(), client);
-      server.routes().add("POST", PATH + key.command(), call -> reply(call, take(rotation, step(call))));
+      server.routes().add("POST", PATH + key.command(), call -> reply(call, executeStep(rotation, step(call))));
       reports.extend(report -> report(key, report));
     }
     server.routes().add("GET", NodeRotation.AUTHORITIES_PATH,
@@ -62,7 +62,7 @@ public record RotationRoutes(ServerCertificates certificates, KeyHandover handov
 
   void report(RotatedKey key, ObjectNode report) {
     try {
-      obstacle(key).ifPresent(flag -> report.withObjectProperty(OWN_FILES).put(key.command(), flag));
+      blockingFlag(key).ifPresent(flag -> report.withObjectProperty(OWN_FILES).put(key.command(), flag));
     } catch (IOException unreadable) {
       // The rest of the report is still needed, and "keelson certs" names the file.
     }
@@ -73,9 +73,9 @@ public record RotationRoutes(ServerCertificates certificates, KeyHandover handov
   }
 
   /** Returns a flag of this server that prevents a rotation from beginning. */
-  private Optional<String> obstacle(RotatedKey key) throws IOException {
+  private Optional<String> blockingFlag(RotatedKey key) throws IOException {
     var flag = operatorFlag(key);
-    return flag.isEmpty() && key.command().equals(AUTHORITIES) ? certificates.flagOfRotatedAuthority() : flag;
+    return flag.isEmpty() && key.command().equals(AUTHORITIES) ? certificates.flagSignedByRotatedCa() : flag;
   }
 
   /** Refuses if another running server uses the operator's key files, because it would not rotate with the rest. */
@@ -83,16 +83,16 @@ public record RotationRoutes(ServerCertificates certificates, KeyHandover handov
     otherReports.get().forEach((name, report) -> {
       var flag = report.path(OWN_FILES).path(key.command()).asText("");
       if (!flag.isEmpty()) {
-        throw ownFile("the server " + name, flag);
+        throw operatorFileRefusal("the server " + name, flag);
       }
     });
   }
 
-  RotationProgress take(Rotation rotation, Step step) {
+  RotationProgress executeStep(Rotation rotation, Step step) {
     try {
-      var ownFlag = step == Step.BEGIN ? obstacle(rotation.key()) : operatorFlag(rotation.key());
+      var ownFlag = step == Step.BEGIN ? blockingFlag(rotation.key()) : operatorFlag(rotation.key());
       if (ownFlag.isPresent()) {
-        throw ownFile("this server", ownFlag.get());
+        throw operatorFileRefusal("this server", ownFlag.get());
       }
       if (step == Step.BEGIN) {
         if (!rotation.hasBegun()) {
@@ -110,7 +110,7 @@ public record RotationRoutes(ServerCertificates certificates, KeyHandover handov
     }
   }
 
-  private static Refusal ownFile(String server, String flag) {
+  private static Refusal operatorFileRefusal(String server, String flag) {
     return Refusals.badRequest(server + " uses your own file in --" + flag + ", which keelson does not rotate:"
         + " remove the flag, or replace the keys on each server yourself");
   }

@@ -27,24 +27,24 @@ public record ServerCertificates(Path certDir, Function<String, Optional<Path>> 
   /** Lists the certificates whose files exist. */
   public List<ListedCertificate> list() {
     var listed = new ArrayList<ListedCertificate>();
-    addAuthority(listed, "ca", "apiserver", "tls-cert-file");
+    addCa(listed, "ca", "apiserver", "tls-cert-file");
     for (var name : List.of("admin.conf", "controller-manager.conf", "scheduler.conf")) {
       var file = flags.apply("write-kubeconfig").filter(_ -> name.equals("admin.conf")).orElse(certDir.resolve(name));
       if (Files.exists(file)) {
-        listed.add(ListedCertificate.read(name, file, "", ServerCertificates::ofKubeconfig));
+        listed.add(ListedCertificate.read(name, file, "", ServerCertificates::kubeconfigCertificate));
       }
     }
-    addAuthority(listed, "etcd/ca", "etcd/peer", "peer-cert-file");
-    addAuthority(listed, "front-proxy-ca", "front-proxy-client", "proxy-client-cert-file");
+    addCa(listed, "etcd/ca", "etcd/peer", "peer-cert-file");
+    addCa(listed, "front-proxy-ca", "front-proxy-client", "proxy-client-cert-file");
     for (var flag : OPERATOR_FLAGS) {
-      named(flag).ifPresent(file -> listed.add(ListedCertificate.read("--" + flag, file,
+      operatorFile(flag).ifPresent(file -> listed.add(ListedCertificate.read("--" + flag, file,
           "replace the file, and restart the server", ServerCertificates::firstToExpire)));
     }
     return listed;
   }
 
   /** A flag whose certificate a rotation would invalidate, because one of the rotated CAs has signed it. */
-  Optional<String> flagOfRotatedAuthority() throws IOException {
+  Optional<String> flagSignedByRotatedCa() throws IOException {
     var rotated = new ArrayList<X509Certificate>();
     for (var name : List.of("ca", "etcd/ca", "front-proxy-ca")) {
       if (Files.exists(certDir.resolve(name + ".key")) && Files.exists(certDir.resolve(name + ".crt"))) {
@@ -52,9 +52,9 @@ public record ServerCertificates(Path certDir, Function<String, Optional<Path>> 
       }
     }
     for (var flag : List.of("peer-cert-file", "cert-file", "proxy-client-cert-file", "kubelet-client-certificate")) {
-      var file = named(flag);
+      var file = operatorFile(flag);
       if (file.isPresent() && Certificates.read(file.get()).stream()
-          .anyMatch(own -> rotated.stream().anyMatch(authority -> Certificates.isSignedBy(own, authority)))) {
+          .anyMatch(own -> rotated.stream().anyMatch(ca -> Certificates.isSignedBy(own, ca)))) {
         return Optional.of(flag);
       }
     }
@@ -62,18 +62,18 @@ public record ServerCertificates(Path certDir, Function<String, Optional<Path>> 
   }
 
   /** Returns the file that a flag names; empty if the flag is unset or names a generated file. */
-  private Optional<Path> named(String flag) {
+  private Optional<Path> operatorFile(String flag) {
     return flags.apply(flag).filter(file -> List.of("ca.crt", "etcd/ca.crt", "etcd/peer.crt").stream()
         .noneMatch(own -> certDir.resolve(own).toAbsolutePath().equals(file.toAbsolutePath())));
   }
 
-  private void addAuthority(List<ListedCertificate> listed, String authority, String leaf, String leafFlag) {
-    boolean signs = Files.exists(certDir.resolve(authority + ".key"));
+  private void addCa(List<ListedCertificate> listed, String ca, String leaf, String leafFlag) {
+    boolean signs = Files.exists(certDir.resolve(ca + ".key"));
     var replace = "replace the file";
-    add(listed, authority, signs ? ROTATE : replace);
-    add(listed, authority + "-next", ROTATE);
-    add(listed, authority + "-previous", "run \"keelson certs rotate-ca --finish\"");
-    if (named(leafFlag).isEmpty()) {
+    add(listed, ca, signs ? ROTATE : replace);
+    add(listed, ca + "-next", ROTATE);
+    add(listed, ca + "-previous", "run \"keelson certs rotate-ca --finish\"");
+    if (operatorFile(leafFlag).isEmpty()) {
       add(listed, leaf, signs ? "" : replace);
     }
   }
@@ -90,7 +90,7 @@ public record ServerCertificates(Path certDir, Function<String, Optional<Path>> 
   }
 
   /** The client certificate in a kubeconfig file that keelson has written. */
-  public static X509Certificate ofKubeconfig(Path file) throws IOException {
+  public static X509Certificate kubeconfigCertificate(Path file) throws IOException {
     return Kubeconfig.read(file).orElseThrow(() -> new IOException(file + " has no client certificate"))
         .identity().certificate();
   }

@@ -21,12 +21,12 @@ record CachedSource(ApiServer server, User user) implements Source {
   }
 
   @Override
-  public boolean allows(Source.Attempt attempt) {
+  public boolean allows(Source.ReadRequest attempt) {
     return server.access().allows(attributes(attempt));
   }
 
   /** Builds the attributes of a direct request: a RoleBinding grants nothing cluster-scoped but its own Namespace. */
-  Attributes attributes(Source.Attempt attempt) {
+  Attributes attributes(Source.ReadRequest attempt) {
     var type = attempt.type();
     boolean isNamespace = Ref.of(type, "", attempt.name()).is(Namespace.TYPE);
     return Attributes.ofResource(user, attempt.name().isEmpty() ? "list" : "get", type.group(), type.plural(),

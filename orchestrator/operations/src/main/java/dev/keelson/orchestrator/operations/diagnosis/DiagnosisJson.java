@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.operations.diagnosis.finding.Diagnosis;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.types.core.v1.Pod;
-import dev.keelson.orchestrator.workload.WorkloadsPage;
+import dev.keelson.orchestrator.workload.WorkloadsHandler;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +31,7 @@ final class DiagnosisJson {
   }
 
   /** Returns a copy with one more sentence under "failed". */
-  static ObjectNode andFailed(ObjectNode json, String sentence) {
+  static ObjectNode withFailure(ObjectNode json, String sentence) {
     var copy = json.deepCopy();
     copy.withArrayProperty("failed").add(sentence);
     return copy;
@@ -41,8 +41,8 @@ final class DiagnosisJson {
     var json = JsonNodeFactory.instance.objectNode().put("code", finding.code())
         .put("severity", finding.severity().name().toLowerCase(Locale.ROOT));
     write(finding.object(), json.putObject("object"));
-    json.put("cause", WorkloadsPage.shortened(finding.cause()))
-        .put("remedy", WorkloadsPage.shortened(finding.remedy()));
+    json.put("cause", WorkloadsHandler.truncate(finding.cause()))
+        .put("remedy", WorkloadsHandler.truncate(finding.remedy()));
     finding.timing().since().ifPresent(since -> json.put("since", since.toString()));
     var related = json.putArray("related");
     // Pods last, so that many of them do not displace a missing ConfigMap.
@@ -63,6 +63,6 @@ final class DiagnosisJson {
   /** Shortens the name, because for a missing object it is arbitrary text from a user's reference. */
   private static void write(Ref ref, ObjectNode json) {
     json.put("group", ref.group()).put("resource", ref.resource()).put("kind", ref.kind())
-        .put("namespace", ref.namespace()).put("name", WorkloadsPage.shortened(ref.name()));
+        .put("namespace", ref.namespace()).put("name", WorkloadsHandler.truncate(ref.name()));
   }
 }

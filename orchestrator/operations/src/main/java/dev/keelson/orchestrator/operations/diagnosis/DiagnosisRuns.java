@@ -25,12 +25,12 @@ import java.util.function.Supplier;
  * run, whose result is reused for a time proportional to its duration. Thread-safe; {@link #get} blocks.
  */
 final class DiagnosisRuns implements AutoCloseable {
-  static final int OF_ONE_USER_MAX = 8;
+  static final int RUNS_PER_USER_MAX = 8;
   private static final int THREADS = 2;
   private static final int KEPT_MAX = 32;
   /** A result is reused for this multiple of its run time, so one viewer uses at most a fifth of a thread. */
   private static final int REUSE_FACTOR = 4;
-  private static final Duration CURRENT_FOR = Duration.ofSeconds(5);
+  private static final Duration FRESH_FOR = Duration.ofSeconds(5);
   private static final Duration AGE_MAX = Duration.ofMinutes(1);
 
   private final InstantSource clock;
@@ -88,7 +88,7 @@ final class DiagnosisRuns implements AutoCloseable {
   /** Marks an old result as incomplete, so that it is not taken as proof that all is well. */
   private ObjectNode withAge(Timed timed) {
     var age = Duration.between(timed.ended(), clock.instant());
-    return age.compareTo(CURRENT_FOR) <= 0 ? timed.result().json() : DiagnosisJson.andFailed(timed.result().json(),
+    return age.compareTo(FRESH_FOR) <= 0 ? timed.result().json() : DiagnosisJson.withFailure(timed.result().json(),
         "The checks are slow, so this result is " + age.toSeconds() + " s old.");
   }
 
@@ -108,7 +108,7 @@ final class DiagnosisRuns implements AutoCloseable {
       return known;
     }
     if (runs.entrySet().stream().filter(run -> !run.getValue().outcome().isDone())
-        .filter(run -> run.getKey().user().name().equals(key.user().name())).count() >= OF_ONE_USER_MAX) {
+        .filter(run -> run.getKey().user().name().equals(key.user().name())).count() >= RUNS_PER_USER_MAX) {
       throw busy();
     }
     var previous = Optional.ofNullable(runs.remove(key)).flatMap(Run::finished);

@@ -7,12 +7,12 @@ import dev.keelson.orchestrator.history.ObjectName;
 import dev.keelson.orchestrator.history.read.LastChanges;
 import dev.keelson.orchestrator.operations.diagnosis.cluster.ClusterChecks;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Check;
+import dev.keelson.orchestrator.operations.diagnosis.finding.CheckRunner;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Diagnosis;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Scope;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Source;
-import dev.keelson.orchestrator.operations.diagnosis.finding.Survey;
 import dev.keelson.orchestrator.operations.diagnosis.service.ServiceChecks;
 import dev.keelson.orchestrator.operations.diagnosis.workload.WorkloadChecks;
 import dev.keelson.orchestrator.resource.Resource;
@@ -24,7 +24,7 @@ import dev.keelson.orchestrator.types.ObjectType;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.value.Names;
 import dev.keelson.orchestrator.view.ValueType;
-import dev.keelson.orchestrator.workload.WorkloadsPage;
+import dev.keelson.orchestrator.workload.WorkloadsHandler;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -41,18 +41,18 @@ import org.slf4j.LoggerFactory;
  * request threads call it, and the checks run on the threads of {@link DiagnosisRuns}.
  */
 public final class FindingRoutes {
-  public static final String PATH = WorkloadsPage.FINDINGS_PATH;
+  public static final String PATH = WorkloadsHandler.FINDINGS_PATH;
   private static final Logger LOG = LoggerFactory.getLogger(FindingRoutes.class);
-  private static final Duration RUN_MAX = Duration.ofSeconds(10);
-  private static final Duration WAIT_MAX = Duration.ofSeconds(20);
+  private static final Duration RUN_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(20);
   /** The counts of workloads are in the same response, and must not wait for long. */
-  private static final Duration OVERVIEW_WAIT_MAX = Duration.ofSeconds(2);
+  private static final Duration OVERVIEW_TIMEOUT = Duration.ofSeconds(2);
 
   private final ApiServer server;
   private final InstantSource clock;
   private final DiagnosisRuns runs;
   private final Supplier<List<Check<?>>> checks;
-  private @Nullable Survey survey;
+  private @Nullable CheckRunner survey;
 
   private FindingRoutes(ApiServer server, InstantSource clock, Supplier<List<Check<?>>> checks) {
     this.server = server;
@@ -69,27 +69,28 @@ public final class FindingRoutes {
 
   static AutoCloseable addTo(ApiServer server, InstantSource clock, Supplier<List<Check<?>>> checks) {
     var added = new FindingRoutes(server, clock, checks);
-    server.routes().addSelfAuthorizing("GET", PATH, added::answer);
+    server.routes().addSelfAuthorizing("GET", PATH, added::handle);
     server.workloads().diagnoseWith(added::forOverview);
     return added.runs;
   }
 
-  private void answer(ApiCall call) {
+  private void handle(ApiCall call) {
     var query = call.query();
     var namespace = query.text("namespace");
-    if (!namespace.isEmpty() && !Names.label(namespace).isEmpty()) {
+    if (!namespace.isEmpty() && !Names.labelErrors(namespace).isEmpty()) {
       throw Refusals.badRequest("the parameter \"namespace\" must be the name of a namespace, or empty for all");
     }
     var source = source(call.user());
     var json = Stream.of("group", "resource", "name").allMatch(parameter -> query.text(parameter).isEmpty())
-        ? diagnose(source, Scope.of(namespace), List.of(), WAIT_MAX)
-        : ofObject(source, new ObjectName(query.text("group"), query.text("resource"), namespace, query.text("name")));
+        ? diagnose(source, Scope.of(namespace), List.of(), RESPONSE_TIMEOUT)
+        : diagnoseObject(source, new ObjectName(query.text("group"), query.text("resource"), namespace,
+            query.text("name")));
     call.replyBytes(200, "application/json", json.toString().getBytes(StandardCharsets.UTF_8));
   }
 
-  private ObjectNode ofObject(CachedSource source, ObjectName named) {
+  private ObjectNode diagnoseObject(CachedSource source, ObjectName named) {
     var name = named.name();
-    if (named.resource().isEmpty() || name.isEmpty() || !Names.pathSegment(name).isEmpty()) {
+    if (named.resource().isEmpty() || name.isEmpty() || !Names.pathSegmentErrors(name).isEmpty()) {
       throw Refusals.badRequest("name one object with the parameters \"group\", \"resource\" and \"name\"");
     }
     var resource = source.caches().resource(named.group(), named.resource()).orElseThrow(() -> Refusals.badRequest(
@@ -99,7 +100,7 @@ public final class FindingRoutes {
     }
     var type = type(resource);
     var namespace = source.scoped(type, named.namespace());
-    server.access().require(source.attributes(new Source.Attempt(type, namespace, name)));
+    server.access().require(source.attributes(new Source.ReadRequest(type, namespace, name)));
     if (source.entry(type, namespace, name).isEmpty()) {
       if (source.caches().read(type.group(), type.plural(), namespace, name).isEmpty()) {
         throw Refusals.notFound(type.group(), type.plural(), name);
@@ -107,12 +108,13 @@ public final class FindingRoutes {
       // It is so new that the cache does not have it yet.
       return DiagnosisJson.of(new Diagnosis(List.of(), false, List.of(), List.of(), 1), List.of());
     }
-    return diagnose(source, Scope.of(Ref.of(type, namespace, name)), List.of(ClusterChecks.ofAnyKind(type)), WAIT_MAX);
+    return diagnose(source, Scope.of(Ref.of(type, namespace, name)), List.of(ClusterChecks.stuckDeletionCheck(type)),
+        RESPONSE_TIMEOUT);
   }
 
   private ObjectNode forOverview(User user, String namespace) {
     try {
-      return diagnose(source(user), Scope.of(namespace), List.of(), OVERVIEW_WAIT_MAX);
+      return diagnose(source(user), Scope.of(namespace), List.of(), OVERVIEW_TIMEOUT);
     } catch (Refusal busy) {
       return DiagnosisJson.of(Diagnosis.failure("There is no diagnosis yet: " + busy.text() + "."), List.of());
     } catch (RuntimeException failure) {
@@ -127,15 +129,15 @@ public final class FindingRoutes {
 
   private ObjectNode diagnose(CachedSource source, Scope scope, List<Check<?>> extra, Duration timeout) {
     return runs.get(source.user(), scope, timeout, () -> {
-      boolean current = server.isStoreWell();
-      var further = Stream.concat(extra.stream(), finalizerChecks(current)).toList();
+      boolean storeHealthy = server.isStoreHealthy();
+      var further = Stream.concat(extra.stream(), finalizerChecks(storeHealthy)).toList();
       var facts = new Facts(source, clock.instant());
-      long deadline = facts.now().plus(RUN_MAX).toEpochMilli();
+      long deadline = facts.now().plus(RUN_TIMEOUT).toEpochMilli();
       var diagnosis = survey().run(facts, scope, further,
           () -> clock.millis() > deadline || Thread.currentThread().isInterrupted());
       var granted = facts.granted();
-      var json = current ? withChanges(source.user(), diagnosis)
-          : DiagnosisJson.andFailed(DiagnosisJson.of(diagnosis, List.of()),
+      var json = storeHealthy ? withChanges(source.user(), diagnosis)
+          : DiagnosisJson.withFailure(DiagnosisJson.of(diagnosis, List.of()),
               "The store does not respond and may have lost its quorum, so this is the last known state.");
       return new DiagnosisRuns.Result(json, () -> granted.stream().allMatch(source::allows));
     });
@@ -146,9 +148,10 @@ public final class FindingRoutes {
     var deleting = (withHistory ? terminating() : List.<ObjectName>of()).stream()
         .flatMap(object -> server.caches().resource(object.group(), object.resource()).stream());
     var resources = new TreeMap<String, Resource>();
-    Stream.concat(server.caches().filled().stream(), deleting).forEach(each -> resources.put(each.qualified(), each));
+    Stream.concat(server.caches().cachedResources().stream(), deleting)
+        .forEach(each -> resources.put(each.qualified(), each));
     return resources.values().stream().filter(each -> each.isCustom() || !each.plural().equals("events"))
-        .map(each -> ClusterChecks.ofAnyKind(type(each)));
+        .map(each -> ClusterChecks.stuckDeletionCheck(type(each)));
   }
 
   private List<ObjectName> terminating() {
@@ -165,17 +168,17 @@ public final class FindingRoutes {
   }
 
   /** The checks are loaded by the first request, not at the server's start. */
-  private synchronized Survey survey() {
+  private synchronized CheckRunner survey() {
     if (survey == null) {
-      survey = new Survey(checks.get());
+      survey = new CheckRunner(checks.get());
     }
     return survey;
   }
 
-  private static LastChanges.Nature natureOf(String code) {
+  private static LastChanges.Category natureOf(String code) {
     return switch (code) {
-      case "Unschedulable", "QuotaExceeded", "Evicted", "VolumeNotAttached" -> LastChanges.Nature.SHORTAGE;
-      default -> code.startsWith("Missing") ? LastChanges.Nature.ABSENCE : LastChanges.Nature.OTHER;
+      case "Unschedulable", "QuotaExceeded", "Evicted", "VolumeNotAttached" -> LastChanges.Category.SHORTAGE;
+      default -> code.startsWith("Missing") ? LastChanges.Category.ABSENCE : LastChanges.Category.OTHER;
     };
   }
 
@@ -186,7 +189,7 @@ public final class FindingRoutes {
     try {
       return DiagnosisJson.of(diagnosis, server.lastChanges().before(user, problems));
     } catch (Refusal _) {
-      return DiagnosisJson.andFailed(DiagnosisJson.of(diagnosis, List.of()),
+      return DiagnosisJson.withFailure(DiagnosisJson.of(diagnosis, List.of()),
           "The history cannot be read, so no changes are named.");
     }
   }

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.operations.diagnosis;
 
+import dev.keelson.orchestrator.operations.diagnosis.finding.ConsoleTab;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
-import dev.keelson.orchestrator.operations.diagnosis.finding.Look;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.operations.diagnosis.workload.PodCauses;
 import dev.keelson.orchestrator.pod.Containers;
@@ -58,7 +58,7 @@ final class PodProgress {
 
   /** Points the remedy at the pod if its spec may have to change, and otherwise at its node. */
   private static Remedy remedy(Pod pod, Finding cause) {
-    boolean onNode = cause.look().equals(Look.why(Ref.of(Pod.TYPE, pod))) && !PodPhases.isEnded(pod);
+    boolean onNode = cause.look().equals(ConsoleTab.why(Ref.of(Pod.TYPE, pod))) && !PodPhases.isTerminal(pod);
     return Remedy.of(cause.remedy(),
         onNode ? new Target("Node", "", pod.spec().nodeName()) : new Target("Pod", pod.namespace(), pod.name()));
   }

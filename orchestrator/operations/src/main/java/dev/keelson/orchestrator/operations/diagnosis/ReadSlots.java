@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 final class ReadSlots {
   static final int RUNNING_MAX = 4;
   static final int WAITING_MAX = 16;
-  private static final Duration WAIT_MAX = Duration.ofSeconds(5);
+  private static final Duration ACQUIRE_TIMEOUT = Duration.ofSeconds(5);
 
   private final Semaphore admitted = new Semaphore(RUNNING_MAX + WAITING_MAX);
   private final Semaphore running = new Semaphore(RUNNING_MAX, true);
@@ -25,7 +25,7 @@ final class ReadSlots {
       throw busy();
     }
     try {
-      if (!running.tryAcquire(WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!running.tryAcquire(ACQUIRE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         throw busy();
       }
       try {

@@ -64,7 +64,7 @@ public final class WhyRoutes {
     var client = server.client(call.user());
     var pod = slots.run(() -> client.get(Pod.TYPE, key(call, "namespace", "name")));
     var facts = new Facts(new CachedSource(server, call.user()), SystemTime.CLOCK.instant());
-    if (!pod.spec().nodeName().isEmpty() || pod.isDeleting() || PodPhases.isEnded(pod)) {
+    if (!pod.spec().nodeName().isEmpty() || pod.isDeleting() || PodPhases.isTerminal(pod)) {
       return slots.run(() -> PodProgress.explain(pod, facts));
     }
     // Holds no slot: the explainer reads from informers, and has its own queue.
@@ -87,8 +87,8 @@ public final class WhyRoutes {
   /** Reads and validates two query parameters, which become segments of an API path. */
   private static ObjectKey key(ApiCall call, String namespace, String name) {
     var key = new ObjectKey(call.query().text(namespace), call.query().text(name));
-    check(namespace, Names.label(key.namespace()));
-    check(name, Names.subdomain(key.name()));
+    check(namespace, Names.labelErrors(key.namespace()));
+    check(name, Names.subdomainErrors(key.name()));
     return key;
   }
 

@@ -49,10 +49,10 @@ public final class EncryptionFlags {
   }
 
   /** Applies the configuration to the history, and starts to follow the operator's file if the flags ask for that. */
-  void follow(Encryption encryption, Consumer<EncryptionConfig> permission, Closer closing) {
+  void follow(Encryption encryption, Consumer<EncryptionConfig> validator, Closer closer) {
     encryption.rewriteHistory();
     if (file != null && reloads) {
-      closing.add(new ConfigReload(file, encryption, permission).start());
+      closer.add(new ConfigReload(file, encryption, validator).start());
     }
   }
 }

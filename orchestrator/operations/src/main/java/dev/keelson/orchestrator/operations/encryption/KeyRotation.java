@@ -80,7 +80,7 @@ public final class KeyRotation {
     return EncryptionKeys.parse(text(SharedKeyFiles.read(certDir))).filter(EncryptionKeys::isRotating).isPresent();
   }
 
-  Map<Prefix, Long> census() {
+  Map<Prefix, Long> countByKey() {
     var counts = new HashMap<Prefix, Long>();
     StoreScan.forEach(raw, SECRETS, stored -> counts.merge(Prefix.of(stored.value()), 1L, Long::sum));
     return counts;
@@ -93,7 +93,7 @@ public final class KeyRotation {
       return begin(keys);
     }
     // Ask after reading the keys: servers that have confirmed the last change then have these keys, or later ones.
-    var behind = handover.behind().stream().map(KeyHandover.Server::name).sorted().toList();
+    var behind = handover.laggingServers().stream().map(KeyHandover.Server::name).sorted().toList();
     var name = keys.newest().name();
     if (!behind.isEmpty()) {
       return new Progress(last.stage(), last.key(), last.next(), last.visited(), last.total(), behind);
@@ -106,18 +106,18 @@ public final class KeyRotation {
       return Progress.at(Stage.DONE, name);
     }
     if (!name.equals(last.key()) || last.stage() != Stage.REWRITE) {
-      return rewriting(name);
+      return startRewrite(name);
     }
     if (last.next().startsWith(HistoryKey.CHANGES)) {
-      var next = HistoryRewrite.page(decrypted, last.next()).orElse("");
+      var next = HistoryRewrite.rewritePage(decrypted, last.next()).orElse("");
       return new Progress(Stage.REWRITE, name, next, last.visited(), last.total(), List.of());
     }
     return last.next().startsWith(SECRETS) ? rewrite(last) : finish(keys);
   }
 
   private Progress begin(EncryptionKeys keys) throws IOException {
-    olderMember.get().ifPresent(sentence -> {
-      throw Refusals.badRequest("Secrets cannot be encrypted yet: " + sentence);
+    olderMember.get().ifPresent(message -> {
+      throw Refusals.badRequest("Secrets cannot be encrypted yet: " + message);
     });
     var next = keys.isRotating() ? keys : keys.withNewKey(new SecureRandom());
     // Publish even unchanged keys: a restored store may not know the keys that the files have.
@@ -125,7 +125,7 @@ public final class KeyRotation {
     return Progress.at(Stage.ADD, next.newest().name());
   }
 
-  private Progress rewriting(String key) {
+  private Progress startRewrite(String key) {
     return new Progress(Stage.REWRITE, key, SECRETS, 0, raw.count(SECRETS), List.of());
   }
 
@@ -143,10 +143,10 @@ public final class KeyRotation {
 
   private Progress finish(EncryptionKeys keys) throws IOException {
     var name = keys.newest().name();
-    if (census().keySet().stream().anyMatch(prefix -> !prefix.name().equals(name))) {
-      return rewriting(name);
+    if (countByKey().keySet().stream().anyMatch(prefix -> !prefix.name().equals(name))) {
+      return startRewrite(name);
     }
-    HistoryRewrite.all(decrypted); // finds nothing, unless a client has skipped those steps
+    HistoryRewrite.rewriteAll(decrypted); // finds nothing, unless a client has skipped those steps
     raw.compact(raw.currentRevision()); // earlier versions have the old key, or none
     if (keys.isRotating()) {
       publish(keys, keys.withoutOldKeys());
@@ -157,11 +157,11 @@ public final class KeyRotation {
   /** Does nothing if another client has changed the keys meanwhile; the next step starts from the new keys. */
   private void publish(EncryptionKeys expected, EncryptionKeys next) throws IOException {
     handover.publish(
-        files -> keys(files).equals(expected) ? Map.of(SharedKeyFiles.ENCRYPTION, checked(next)) : Map.of());
+        files -> keys(files).equals(expected) ? Map.of(SharedKeyFiles.ENCRYPTION, validatedText(next)) : Map.of());
   }
 
   /** Refuses a key file that lacks a key in use: it replaces the file on every server, so the key would be lost. */
-  private String checked(EncryptionKeys next) throws IOException {
+  private String validatedText(EncryptionKeys next) throws IOException {
     var file = certDir.resolve(SharedKeyFiles.ENCRYPTION);
     if (!encryption.isReadableWith(EncryptionConfig.parse(new TextFile(file.toString(), next.text())))) {
       throw Refusals.badRequest(file + " is missing or lacks a key that the cluster uses, so no key was changed: copy"

@@ -28,9 +28,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class ServerEncryption implements AutoCloseable {
   /** GET counts the Secrets by the key that encrypts them. */
-  public static final String STATUS = "/keelson/v1/encryption";
+  public static final String STATUS_PATH = "/keelson/v1/encryption";
   /** POST takes a {@link KeyRotation.Progress}, does the next step, and returns the new one. */
-  public static final String ROTATION = STATUS + "/rotation";
+  public static final String ROTATION_PATH = STATUS_PATH + "/rotation";
 
   private static final Logger LOG = LoggerFactory.getLogger(ServerEncryption.class);
 
@@ -39,7 +39,7 @@ public final class ServerEncryption implements AutoCloseable {
   private final ObjectStore raw;
   private final Supplier<Optional<String>> olderMember;
   private final Encryption encryption;
-  private final Closer parts = new Closer();
+  private final Closer closer = new Closer();
 
   /** {@code olderMember} raises the cluster's data format, or returns a sentence about a member that prevents it. */
   public ServerEncryption(EncryptionFlags flags, Path certDir, ObjectStore raw, Supplier<Optional<String>> olderMember,
@@ -48,7 +48,7 @@ public final class ServerEncryption implements AutoCloseable {
     this.certDir = certDir;
     this.raw = raw;
     this.olderMember = olderMember;
-    this.encryption = parts.add(new Encryption(raw, clock));
+    this.encryption = closer.add(new Encryption(raw, clock));
   }
 
   /**
@@ -61,18 +61,18 @@ public final class ServerEncryption implements AutoCloseable {
     var config = flags.read(certDir);
     requireFormat(config);
     encryption.use(config);
-    encryption.missingKey().ifPresent(sentence -> {
+    encryption.missingKey().ifPresent(message -> {
       if (!keysAreLost) {
-        throw new UserError(sentence);
+        throw new UserError(message);
       }
-      LOG.warn("Starting without an encryption key, because of --replace-cluster-keys: {}", sentence);
+      LOG.warn("Starting without an encryption key, because of --replace-cluster-keys: {}", message);
     });
   }
 
   /** An older server would take encrypted objects for damaged ones, and leave them out of lists. */
   private void requireFormat(EncryptionConfig config) {
-    (config.encrypts() ? olderMember.get() : Optional.<String>empty()).ifPresent(sentence -> {
-      throw Refusals.unavailable("objects cannot be encrypted yet: " + sentence);
+    (config.encrypts() ? olderMember.get() : Optional.<String>empty()).ifPresent(message -> {
+      throw Refusals.unavailable("objects cannot be encrypted yet: " + message);
     });
   }
 
@@ -83,16 +83,16 @@ public final class ServerEncryption implements AutoCloseable {
 
   /** Adds the routes, and follows changes of the keys. Call it before the handover starts. */
   public void serve(ProgramRoutes routes, KeyHandover handover) {
-    flags.follow(encryption, this::requireFormat, parts);
+    flags.follow(encryption, this::requireFormat, closer);
     if (flags.file == null) {
       handover.onChange(this::useManagedKeys);
     }
     var rotation = rotation(handover);
-    routes.add("GET", STATUS, call -> reply(call, () -> Map.of(
+    routes.add("GET", STATUS_PATH, call -> reply(call, () -> Map.of(
         "rotating", flags.file == null && rotation.isUnfinished(),
-        "secrets", rotation.census().entrySet().stream()
+        "secrets", rotation.countByKey().entrySet().stream()
             .collect(Collectors.toMap(count -> count.getKey().toString(), Map.Entry::getValue)))));
-    routes.add("POST", ROTATION, call -> reply(call, () -> rotation.step(progress(call))));
+    routes.add("POST", ROTATION_PATH, call -> reply(call, () -> rotation.step(progress(call))));
   }
 
   KeyRotation rotation(KeyHandover handover) {
@@ -102,7 +102,7 @@ public final class ServerEncryption implements AutoCloseable {
   private void useManagedKeys() throws IOException {
     var config = flags.read(certDir);
     if (!config.equals(encryption.config())) {
-      encryption.useIfSound(config);
+      encryption.useIfReadable(config);
     }
   }
 
@@ -121,13 +121,13 @@ public final class ServerEncryption implements AutoCloseable {
     encryption.prefixes("secrets").forEach(prefix -> providers.add(prefix.toString()));
   }
 
-  private interface Answer {
+  private interface ResponseBody {
     Object get() throws IOException;
   }
 
-  private static void reply(ApiCall call, Answer answer) {
+  private static void reply(ApiCall call, ResponseBody body) {
     try {
-      call.replyBytes(200, "application/json", Records.encode(answer.get()));
+      call.replyBytes(200, "application/json", Records.encode(body.get()));
     } catch (IOException | UserError failed) {
       throw Refusals.internal(Causes.of(failed));
     }
@@ -135,6 +135,6 @@ public final class ServerEncryption implements AutoCloseable {
 
   @Override
   public void close() {
-    parts.close();
+    closer.close();
   }
 }

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /** Sets up encryption at rest for {@code keelson apiserver}, which knows nothing about other servers. */
 public final class StandaloneEncryption {
   private static final Logger LOG = LoggerFactory.getLogger(StandaloneEncryption.class);
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   private StandaloneEncryption() {}
 
@@ -29,21 +29,21 @@ public final class StandaloneEncryption {
    * @throws UserError if the store has objects whose key is missing
    */
   public static ObjectStore open(EncryptionFlags flags, Path certDir, ObjectStore raw, InstantSource clock,
-      Closer closing) throws IOException, InterruptedException {
-    var encryption = closing.add(new Encryption(raw, clock));
+      Closer closer) throws IOException, InterruptedException {
+    var encryption = closer.add(new Encryption(raw, clock));
     encryption.use(flags.read(certDir));
     if (encryption.config().equals(EncryptionConfig.NONE)) {
       return encryption.store();
     }
-    return Wait.forever().every(PAUSE).untilPresent(() -> {
+    return Wait.forever().every(RETRY_DELAY).untilPresent(() -> {
       try {
-        encryption.missingKey().ifPresent(sentence -> {
-          throw new UserError(sentence);
+        encryption.missingKey().ifPresent(message -> {
+          throw new UserError(message);
         });
-        flags.follow(encryption, _ -> {}, closing);
+        flags.follow(encryption, _ -> {}, closer);
         return Optional.<ObjectStore>of(encryption.store());
-      } catch (Refusal silent) {
-        LOG.info("Waiting for the store: {}", silent.text());
+      } catch (Refusal unavailable) {
+        LOG.info("Waiting for the store: {}", unavailable.text());
         return Optional.<ObjectStore>empty();
       }
     }).orElseThrow();

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps one server's copies of the shared files, each named after its checksum. The worker of the
- * {@link CatalogFollower} runs {@link #pass}; the other methods are thread-safe.
+ * {@link CatalogFollower} runs {@link #reconcile}; the other methods are thread-safe.
  */
 final class FileDirectory {
   /** How long a file is kept after the last request for it, if it does not appear in the catalog. */
@@ -38,7 +38,7 @@ final class FileDirectory {
   private static final Logger LOG = LoggerFactory.getLogger(FileDirectory.class);
   private static final Pattern NAME = Pattern.compile("\\.?([0-9a-f]{64})(\\.part)?");
   /** Small enough for a slow link to deliver within a request's timeout, and for many nodes to fetch at once. */
-  private static final int PIECE_BYTES = 500 << 10;
+  private static final int CHUNK_BYTES = 500 << 10;
   /** The minimum time between verifications of a file: any node can request one, and it reads the whole file. */
   private static final Duration VERIFY_PERIOD = Duration.ofMinutes(10);
 
@@ -51,7 +51,7 @@ final class FileDirectory {
   private final Map<String, Instant> heldUntil = new ConcurrentHashMap<>();
   /** The requested fetches. Each completes with the cause of its failure, or with an empty string. */
   private final Map<SharedFile, CompletableFuture<String>> requested = new ConcurrentHashMap<>();
-  private final Set<SharedFile> suspects = ConcurrentHashMap.newKeySet();
+  private final Set<SharedFile> toVerify = ConcurrentHashMap.newKeySet();
   private final Map<SharedFile, Instant> verified = new ConcurrentHashMap<>();
   private Optional<Set<FileCatalog.Entry>> previous = Optional.empty();
   private int failedPasses;
@@ -74,26 +74,26 @@ final class FileDirectory {
   }
 
   byte[] read(SharedFile file, long offset, boolean suspect) throws IOException {
-    var piece = new byte[(int) Math.min(PIECE_BYTES, file.size() - offset)];
+    var chunk = new byte[(int) Math.min(CHUNK_BYTES, file.size() - offset)];
     try (var in = new RandomAccessFile(path(file).toFile(), "r")) {
       in.seek(offset);
-      in.readFully(piece);
+      in.readFully(chunk);
     }
     if (suspect && verified.getOrDefault(file, Instant.MIN).plus(VERIFY_PERIOD).isBefore(clock.instant())) {
       verified.put(file, clock.instant());
-      suspects.add(file);
+      toVerify.add(file);
       wake.run();
     }
-    return piece;
+    return chunk;
   }
 
   /** Returns false if the whole file is here already. */
-  boolean write(SharedFile file, long offset, byte[] piece) throws IOException {
+  boolean write(SharedFile file, long offset, byte[] chunk) throws IOException {
     hold(file.sha256());
     if (has(file)) {
       return false;
     }
-    new PartialFile(file, path(file)).write(offset, piece);
+    new PartialFile(file, path(file)).write(offset, chunk);
     return true;
   }
 
@@ -117,10 +117,10 @@ final class FileDirectory {
     }
   }
 
-  Optional<Duration> pass(FileCatalog.Snapshot catalog) throws IOException, InterruptedException {
-    collect(catalog);
-    for (var file : List.copyOf(suspects)) {
-      suspects.remove(file);
+  Optional<Duration> reconcile(FileCatalog.Snapshot catalog) throws IOException, InterruptedException {
+    deleteUnused(catalog);
+    for (var file : List.copyOf(toVerify)) {
+      toVerify.remove(file);
       if (has(file) && !file.matches(path(file))) {
         LOG.warn("{} is damaged; fetching it from another server", path(file));
         Files.delete(path(file));
@@ -156,8 +156,8 @@ final class FileDirectory {
     }
   }
 
-  private synchronized void collect(FileCatalog.Snapshot catalog) {
-    var present = present();
+  private synchronized void deleteUnused(FileCatalog.Snapshot catalog) {
+    var present = listFiles();
     if (previous.isEmpty()) {
       present.values().forEach(this::hold); // an upload may have been under way at the restart
     }
@@ -178,7 +178,7 @@ final class FileDirectory {
   }
 
   /** Maps each complete or partial file in the directory to its checksum. */
-  private Map<Path, String> present() {
+  private Map<Path, String> listFiles() {
     return Stream.ofNullable(directory.toFile().list()).flatMap(Arrays::stream).map(NAME::matcher)
         .filter(match -> match.matches())
         .collect(Collectors.toMap(match -> directory.resolve(match.group()), match -> match.group(1)));

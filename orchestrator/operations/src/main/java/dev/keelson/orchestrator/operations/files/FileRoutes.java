@@ -29,7 +29,7 @@ public final class FileRoutes {
 
   @FunctionalInterface
   private interface Route {
-    void answer(ApiCall call, SharedFile file) throws IOException, InterruptedException;
+    void handle(ApiCall call, SharedFile file) throws IOException, InterruptedException;
   }
 
   FileRoutes(FileDirectory own, OtherServers others) {
@@ -44,7 +44,7 @@ public final class FileRoutes {
     var follower = new CatalogFollower(server.client(User.SERVER));
     var own = new FileDirectory(name, data.resolve(DIRECTORY), others, follower::wake, SystemTime.CLOCK);
     new FileRoutes(own, others).addTo(server.routes());
-    follower.start(own::pass);
+    follower.start(own::reconcile);
     return () -> {
       follower.close();
       connections.close();
@@ -52,17 +52,17 @@ public final class FileRoutes {
   }
 
   void addTo(ProgramRoutes routes) {
-    routes.add("GET", FileClient.PATH, call -> answer(call, this::read))
-        .add("PUT", FileClient.PATH, call -> answer(call, this::write))
-        .add("POST", FileClient.PATH, call -> answer(call, this::copy));
+    routes.add("GET", FileClient.PATH, call -> handle(call, this::read))
+        .add("PUT", FileClient.PATH, call -> handle(call, this::write))
+        .add("POST", FileClient.PATH, call -> handle(call, this::copy));
   }
 
-  private static void answer(ApiCall call, Route route) {
+  private static void handle(ApiCall call, Route route) {
     try {
-      route.answer(call, file(call));
+      route.handle(call, file(call));
     } catch (IOException failed) {
       throw Refusals.unavailable(Causes.of(failed));
-    } catch (InterruptedException ending) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw Refusals.unavailable("the request was interrupted: try again");
     }
@@ -89,7 +89,8 @@ public final class FileRoutes {
       throw new IOException("it has no copy");
     }
     PartialFile.Source source = isHere ? own::read : others;
-    call.replyBytes(200, FileClient.CONTENT_TYPE, source.piece(file, offset(call, file), call.query().flag("suspect")));
+    call.replyBytes(200, FileClient.CONTENT_TYPE,
+        source.readChunk(file, offset(call, file), call.query().flag("suspect")));
   }
 
   private void write(ApiCall call, SharedFile file) throws IOException {

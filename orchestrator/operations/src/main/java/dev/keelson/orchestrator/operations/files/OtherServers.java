@@ -29,11 +29,11 @@ final class OtherServers implements PartialFile.Source {
   }
 
   @Override
-  public byte[] piece(SharedFile file, long offset, boolean suspect) throws IOException, InterruptedException {
+  public byte[] readChunk(SharedFile file, long offset, boolean suspect) throws IOException, InterruptedException {
     var last = lastUsed;
     if (last.isPresent()) {
       try {
-        return last.get().piece(file, offset, suspect);
+        return last.get().readChunk(file, offset, suspect);
       } catch (IOException failed) {
         lastUsed = Optional.empty();
       }
@@ -42,7 +42,7 @@ final class OtherServers implements PartialFile.Source {
     for (var server : byName.get().entrySet()) {
       try {
         var source = server.getValue().connect().source(Scope.SERVER);
-        var piece = source.piece(file, offset, suspect);
+        var piece = source.readChunk(file, offset, suspect);
         lastUsed = Optional.of(source);
         return piece;
       } catch (IOException failed) {
@@ -56,7 +56,7 @@ final class OtherServers implements PartialFile.Source {
     var copies = new ArrayList<ServerCopy>();
     for (var server : byName.get().entrySet()) {
       try {
-        copies.addAll(server.getValue().connect().copy(file, Scope.SERVER, retry));
+        copies.addAll(server.getValue().connect().requestCopies(file, Scope.SERVER, retry));
       } catch (IOException failed) {
         copies.add(new ServerCopy(server.getKey(), false, Causes.of(failed)));
       }

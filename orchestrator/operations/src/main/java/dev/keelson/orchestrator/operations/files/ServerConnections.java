@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects to the API of the other servers on demand, with the administrator's kubeconfig. Thread-safe. */
 final class ServerConnections implements AutoCloseable {
-  private static final Duration REPORT_MAX = Duration.ofSeconds(3);
+  private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(3);
 
   private final RunningMember member;
   private final Path kubeconfig;
@@ -48,7 +48,7 @@ final class ServerConnections implements AutoCloseable {
 
   private String url(LocalMember other) throws IOException {
     var entry = JsonNodeFactory.instance.objectNode();
-    entry.set("report", member.reports().of(other, REPORT_MAX));
+    entry.set("report", member.reports().fetchReport(other, REPORT_TIMEOUT));
     return new ClusterMember(entry).apiUrl().orElseThrow(() -> new IOException("it does not serve the API yet"));
   }
 

@@ -73,10 +73,11 @@ record AdmissionPlan(List<LocalMember> members, Set<Long> connected, Set<Long> a
     var own = String.join(",", peerUrls);
     for (var voter : voters()) {
       var theirs = String.join(",", voter.peerUrls());
-      boolean isClosed = isLoopback(voter.peerUrls()) && !isLoopback(peerUrls);
-      if (isClosed || (!isSecure(voter.peerUrls()) && isSecure(peerUrls))) {
+      boolean isLoopbackOnly = isLoopback(voter.peerUrls()) && !isLoopback(peerUrls);
+      if (isLoopbackOnly || (!isSecure(voter.peerUrls()) && isSecure(peerUrls))) {
         return Optional.of("the cluster's server " + label(voter) + " has the peer URL " + theirs + ", which "
-            + (isClosed ? "other machines cannot reach" : "does not use TLS") + ": " + remedy(voter, isClosed));
+            + (isLoopbackOnly ? "other machines cannot reach" : "does not use TLS") + ": "
+            + remedy(voter, isLoopbackOnly));
       }
       if (isLoopback(peerUrls) && !isLoopback(voter.peerUrls())) {
         return Optional.of("the cluster's servers cannot reach the peer URL " + own
@@ -89,8 +90,8 @@ record AdmissionPlan(List<LocalMember> members, Set<Long> connected, Set<Long> a
     return Optional.empty();
   }
 
-  private String remedy(LocalMember voter, boolean isClosed) {
-    if (!isClosed && voters().size() > 1) {
+  private String remedy(LocalMember voter, boolean isLoopbackOnly) {
+    if (!isLoopbackOnly && voters().size() > 1) {
       return "join with --listen-peer-urls=http://ADDRESS:2380, because running members cannot change to TLS";
     }
     return "on that server, run \"keelson-etcdctl member update " + Long.toHexString(voter.id())

@@ -55,11 +55,11 @@ final class DamageWatch {
         savePeers();
         return;
       }
-      var answer = requests.send(RepairAdmission.CHECK);
-      if (answer.allows()) {
+      var response = requests.send(RepairAdmission.CHECK);
+      if (response.allows()) {
         exit.accept("the store is damaged (" + damage.get() + "): start this server again, and it repairs itself");
       } else {
-        setObstacle(answer.reason());
+        setObstacle(response.reason());
       }
     } catch (IOException | DirectoryException | RuntimeException failed) {
       setObstacle(Causes.of(failed));

@@ -37,15 +37,15 @@ final class JoinAttempts {
 
   private final JoinTicket ticket;
   private final InstantSource clock;
-  private final Instant begun;
+  private final Instant started;
   private Instant lastHealthy;
   private String lastReason = "";
 
   JoinAttempts(JoinTicket ticket, InstantSource clock) {
     this.ticket = ticket;
     this.clock = clock;
-    this.begun = clock.instant();
-    this.lastHealthy = begun;
+    this.started = clock.instant();
+    this.lastHealthy = started;
   }
 
   /** Throws {@link UserError} with the cluster's reason. */
@@ -57,30 +57,30 @@ final class JoinAttempts {
     var cluster = ClusterDiscovery.verify(ticket, clock, DISCOVERY_TIMEOUT);
     var client = new ServerJoinClient(cluster, new SecureRandom());
     try (var transport = cluster.connect()) {
-      return RETRIES.untilPresent(() -> ask(cluster, client, new RestClient(transport), request));
+      return RETRIES.untilPresent(() -> sendRequest(cluster, client, new RestClient(transport), request));
     } catch (Unreachable lost) {
-      noteFailure("the connection to " + cluster.server() + " was lost: check that server, and try again", false);
+      logOrTimeOut("the connection to " + cluster.server() + " was lost: check that server, and try again", false);
       return Optional.empty();
     }
   }
 
-  private Optional<JoinGrant> ask(
+  private Optional<JoinGrant> sendRequest(
       DiscoveredCluster cluster, ServerJoinClient client, RestClient api, JoinRequest request) {
     try {
-      var answer = client.exchange(api, JoinSession.MEMBER_PATH, Records.encode(request));
-      return Optional.of(Records.decode(answer, JoinGrant.class).orElseThrow(() -> new UserError("the response of "
+      var response = client.exchange(api, JoinSession.MEMBER_PATH, Records.encode(request));
+      return Optional.of(Records.decode(response, JoinGrant.class).orElseThrow(() -> new UserError("the response of "
           + cluster.server() + " is malformed: use the same version of keelson on all servers")));
     } catch (Refusal refused) {
       boolean isQueued = refused.reason() == Reason.TOO_MANY_REQUESTS;
       if (!isQueued && refused.code() < Reason.INTERNAL_ERROR.code()) {
-        throw new UserError(sentence(refused), refused);
+        throw new UserError(explain(refused), refused);
       }
-      noteFailure(sentence(refused), isQueued);
+      logOrTimeOut(explain(refused), isQueued);
       return Optional.empty();
     }
   }
 
-  private String sentence(Refusal refused) {
+  private String explain(Refusal refused) {
     if (refused.reason() == Reason.UNAUTHORIZED) {
       return "the token " + ticket.token().id() + " has been replaced: run \"keelson token --as=server\" on a server";
     }
@@ -89,12 +89,12 @@ final class JoinAttempts {
   }
 
   /** Logs a new reason, or throws it if this server has waited for too long. */
-  private void noteFailure(String reason, boolean isQueued) {
+  private void logOrTimeOut(String reason, boolean isQueued) {
     var now = clock.instant();
     if (isQueued) {
       lastHealthy = now;
     }
-    if (now.isAfter(begun.plus(QUEUE_TIMEOUT)) || now.isAfter(lastHealthy.plus(FAILURE_TIMEOUT))) {
+    if (now.isAfter(started.plus(QUEUE_TIMEOUT)) || now.isAfter(lastHealthy.plus(FAILURE_TIMEOUT))) {
       throw new UserError(reason);
     }
     if (!reason.equals(lastReason)) {

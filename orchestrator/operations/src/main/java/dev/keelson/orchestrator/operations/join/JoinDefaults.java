@@ -29,7 +29,7 @@ public record JoinDefaults(List<String> arguments, Map<String, String> environme
    * @param joins whether {@code --join} is set
    * @param address the address at which other servers reach this one
    */
-  public List<String> complete(Settings plain, boolean joins, String hostName, String address) throws IOException {
+  public List<String> withDefaults(Settings plain, boolean joins, String hostName, String address) throws IOException {
     var dataDirectory = plain.member().dataDirectory();
     boolean isNew = joins && !NewMember.exists(dataDirectory);
     var joined = JoinedState.read(dataDirectory).filter(_ -> !isNew);
@@ -50,8 +50,8 @@ public record JoinDefaults(List<String> arguments, Map<String, String> environme
     if (!isGiven(LISTEN) || plain.member().peerPlaces().isEmpty()) {
       return List.of(url("https", address, PEER_PORT));
     }
-    return plain.member().peerPlaces().stream().map(place -> place.address().getAddress().isAnyLocalAddress()
-        ? url(place.secure() ? "https" : "http", address, place.address().getPort()) : place.url()).toList();
+    return plain.member().peerPlaces().stream().map(listener -> listener.address().getAddress().isAnyLocalAddress()
+        ? url(listener.secure() ? "https" : "http", address, listener.address().getPort()) : listener.url()).toList();
   }
 
   /** Replaces a host name with 0.0.0.0, because a member can only listen on IP addresses. */

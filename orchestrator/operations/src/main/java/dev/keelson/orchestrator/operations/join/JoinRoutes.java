@@ -38,7 +38,7 @@ public final class JoinRoutes {
   private final ObjectStore store;
   private final StoreMembers members;
   private final Optional<ServerTokens> serverTokens;
-  private final JoinGate gate;
+  private final JoinAuthenticator authenticator;
   private final LearnerAdmission admission;
   private final InstantSource clock;
 
@@ -64,7 +64,7 @@ public final class JoinRoutes {
     this.store = store;
     this.members = members;
     this.serverTokens = tokens;
-    this.gate = new JoinGate(() -> tokens.flatMap(ServerTokens::read), random);
+    this.authenticator = new JoinAuthenticator(() -> tokens.flatMap(ServerTokens::read), random);
     this.admission = new LearnerAdmission(members, host.learnersMax(), clock);
     this.clock = clock;
   }
@@ -84,10 +84,10 @@ public final class JoinRoutes {
         .add("GET", DiscoveredCluster.SETTINGS_PATH, call -> reply(call, host.settings().current(store)))
         .add("POST", JoinTokens.SERVER_TOKEN_PATH, call -> serverToken(call, registration))
         .add("POST", JoinSession.CHALLENGE_PATH,
-            call -> reply(call, Map.of("challenge", gate.challenge(call.user().name()))))
-        .add("POST", JoinSession.CHECK_PATH, call -> sealed(call, _ -> new byte[0]))
-        .add("POST", JoinSession.MEMBER_PATH, call -> sealed(call,
-            json -> ReturningServer.answer(json, members).orElseGet(() -> admit(json))));
+            call -> reply(call, Map.of("challenge", authenticator.challenge(call.user().name()))))
+        .add("POST", JoinSession.CHECK_PATH, call -> replyEncrypted(call, _ -> new byte[0]))
+        .add("POST", JoinSession.MEMBER_PATH, call -> replyEncrypted(call,
+            json -> ReturningServer.handle(json, members).orElseGet(() -> admit(json))));
     var tasks = new Closer();
     tasks.add(registration.start());
     serverTokens.ifPresent(tokens -> tasks.add(tokens.follow()));
@@ -105,8 +105,8 @@ public final class JoinRoutes {
     }
   }
 
-  private void sealed(ApiCall call, UnaryOperator<byte[]> handler) {
-    reply(call, Map.of("sealed", gate.answer(call.user().name(), body(call), handler)));
+  private void replyEncrypted(ApiCall call, UnaryOperator<byte[]> handler) {
+    reply(call, Map.of("sealed", authenticator.respond(call.user().name(), body(call), handler)));
   }
 
   private byte[] admit(byte[] json) {
@@ -115,13 +115,13 @@ public final class JoinRoutes {
     try {
       var keyFiles = SharedKeyFiles.export(host.certDir(), host.keyCheck().flags());
       check(request);
-      long id = admission.admit(request.name(), PeerUrls.sound(request.peerUrls()), () -> {
+      long id = admission.admit(request.name(), PeerUrls.validateAndSort(request.peerUrls()), () -> {
         checkPeerKeys(request, keyFiles);
         host.settings().share(store);
       });
       return Records.encode(new JoinGrant(members.local().clusterId(), id, members.list(), keyFiles, host.tlsNames()));
-    } catch (PeerUrls.Wrong wrong) {
-      throw Refusals.badRequest("invalid --initial-advertise-peer-urls: " + wrong.getMessage());
+    } catch (PeerUrls.InvalidUrlException invalid) {
+      throw Refusals.badRequest("invalid --initial-advertise-peer-urls: " + invalid.getMessage());
     } catch (IOException unreadable) {
       throw Refusals.badRequest(host.url() + " failed to read its keys (" + unreadable.getMessage()
           + "): join through another server");

@@ -25,7 +25,7 @@ final class LearnerAdmission {
    * How long a learner may be down. A slow machine needs half a minute to start, and a learner that is removed too
    * early joins again by itself. Each removal doubles the limit, so that slow servers do not keep removing each other.
    */
-  private static final Backoff DOWN_MAX = new Backoff(Duration.ofMinutes(1), Duration.ofMinutes(8));
+  private static final Backoff DOWN_TIMEOUT = new Backoff(Duration.ofMinutes(1), Duration.ofMinutes(8));
 
   private final StoreMembers members;
   private final int learnersMax;
@@ -46,10 +46,10 @@ final class LearnerAdmission {
   /**
    * Returns the new learner's id.
    *
-   * @param accepted runs before the learner is added
+   * @param beforeAdd runs before the learner is added
    * @throws Refusal 400 if the server cannot join, 429 if it has to wait for its turn, 5xx if the cluster is unhealthy
    */
-  synchronized long admit(String name, List<String> peerUrls, Runnable accepted) {
+  synchronized long admit(String name, List<String> peerUrls, Runnable beforeAdd) {
     var plan = plan();
     if (plan.members().stream().noneMatch(LocalMember::learner)) {
       removals = 0;
@@ -64,7 +64,7 @@ final class LearnerAdmission {
           removals += plan.abandoned().contains(learner.id()) ? 1 : 0;
         }
         case Step.AddLearner _ -> {
-          accepted.run();
+          beforeAdd.run();
           return add(name, peerUrls, plan.down());
         }
       }
@@ -93,7 +93,7 @@ final class LearnerAdmission {
         .toList();
     var now = clock.instant();
     downSince.keySet().retainAll(down);
-    var limit = DOWN_MAX.after(removals + 1);
+    var limit = DOWN_TIMEOUT.after(removals + 1);
     var abandoned = down.stream().filter(id -> !downSince.computeIfAbsent(id, _ -> now).plus(limit).isAfter(now))
         .collect(Collectors.toSet());
     return new AdmissionPlan(all, connected, abandoned, learnersMax);

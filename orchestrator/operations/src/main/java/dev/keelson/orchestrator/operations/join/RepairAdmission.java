@@ -36,7 +36,7 @@ final class RepairAdmission {
   /** A request has the form VERB/CLUSTER-ID/MEMBER-ID. */
   private static final Pattern REQUEST =
       Pattern.compile("(" + CHECK + "|" + REPLACE + ")/(\\p{XDigit}{1,16})/(\\p{XDigit}{1,16})");
-  private static final Duration REPORT_MAX = Duration.ofSeconds(3);
+  private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(3);
 
   private final StoreMembers members;
   private final MemberReports reports;
@@ -44,7 +44,7 @@ final class RepairAdmission {
   private final int learnersMax;
   private final BiConsumer<String, String> events;
   private final InstantSource clock;
-  private final Semaphore idle = new Semaphore(1);
+  private final Semaphore oneAtATime = new Semaphore(1);
 
   record History(List<Repair> repairs) {}
 
@@ -60,36 +60,36 @@ final class RepairAdmission {
   }
 
   void serve() {
-    reports.serve(PATH, request -> new String(Records.encode(answer(request)), UTF_8));
+    reports.serve(PATH, request -> new String(Records.encode(handle(request)), UTF_8));
   }
 
   /** @param request what follows {@link #PATH} */
-  RepairAnswer answer(String request) {
+  RepairResponse handle(String request) {
     var parts = REQUEST.matcher(request);
     if (!parts.matches()) {
-      return RepairAnswer.refused("the request is malformed: use the same version of keelson on all servers");
+      return RepairResponse.refused("the request is malformed: use the same version of keelson on all servers");
     }
     if (Long.parseUnsignedLong(parts.group(2), 16) != members.local().clusterId()) {
-      return RepairAnswer.later("that server belongs to another cluster");
+      return RepairResponse.later("that server belongs to another cluster");
     }
     long id = Long.parseUnsignedLong(parts.group(3), 16);
-    if (!idle.tryAcquire()) {
-      return RepairAnswer.later("that server is handling another request for a repair");
+    if (!oneAtATime.tryAcquire()) {
+      return RepairResponse.later("that server is handling another request for a repair");
     }
     try {
       var known = history.read();
       if (reports.hasAlarm()) { // the repair could not be recorded, so the server would restart for nothing
-        return RepairAnswer.later("the cluster has an alarm; \"keelson status\" says how to clear it");
+        return RepairResponse.later("the cluster has an alarm; \"keelson status\" says how to clear it");
       }
       var plan = plan(known);
-      var answer = plan.decide(id);
-      return answer.allows() && parts.group(1).equals(REPLACE) ? replace(id, plan, known) : answer;
+      var response = plan.decide(id);
+      return response.allows() && parts.group(1).equals(REPLACE) ? replace(id, plan, known) : response;
     } catch (Refusal refused) {
-      return RepairAnswer.later("no healthy majority has confirmed it (" + refused.text() + ")");
+      return RepairResponse.later("no healthy majority has confirmed it (" + refused.text() + ")");
     } catch (UserError unreadable) {
-      return RepairAnswer.refused(String.valueOf(unreadable.getMessage()));
+      return RepairResponse.refused(String.valueOf(unreadable.getMessage()));
     } finally {
-      idle.release();
+      oneAtATime.release();
     }
   }
 
@@ -102,21 +102,21 @@ final class RepairAdmission {
   private boolean isHealthy(LocalMember member) {
     try {
       return members.isConnected(member.id()) && MemberReports.isHealthy(
-          member.id() == members.local().selfId() ? reports.own() : reports.of(member, REPORT_MAX));
-    } catch (IOException silent) {
+          member.id() == members.local().selfId() ? reports.ownReport() : reports.fetchReport(member, REPORT_TIMEOUT));
+    } catch (IOException unreachable) {
       return false;
     }
   }
 
-  private RepairAnswer replace(long id, RepairPlan plan, Optional<History> known) {
+  private RepairResponse replace(long id, RepairPlan plan, Optional<History> known) {
     if (members.isConnected(id)) {
-      return RepairAnswer.later("its member is still running");
+      return RepairResponse.later("its member is still running");
     }
     var repair = plan.repairOf(id).orElseThrow();
     // Only a majority without the stopped member can commit this write. Of concurrent repairs, only one succeeds.
     var next = Optional.of(new History(plan.with(repair)));
     if (history.updateIf(current -> next.filter(_ -> current.equals(known))).isEmpty()) {
-      return RepairAnswer.later("another repair has just begun");
+      return RepairResponse.later("another repair has just begun");
     }
     if (plan.members().stream().anyMatch(member -> member.id() == id)) {
       members.remove(id);
@@ -129,6 +129,6 @@ final class RepairAdmission {
         .filter(member -> member.learner() && member.name().isEmpty() && member.peerUrls().equals(repair.peerUrls()))
         .map(LocalMember::id).findFirst().orElseGet(
             () -> new LearnerAdmission(members, learnersMax, clock).admit(repair.name(), repair.peerUrls(), () -> { }));
-    return new RepairAnswer(RepairAnswer.Verdict.SAFE, "", successor, members.list());
+    return new RepairResponse(RepairResponse.Verdict.SAFE, "", successor, members.list());
   }
 }

@@ -27,8 +27,8 @@ record RepairFiles(Path directory) {
   enum Phase { GRANTED, SET_ASIDE, ANNOUNCED }
 
   /** @param copy the name of the directory for the damaged files */
-  record Replacement(Phase phase, long clusterId, RepairAnswer grant, String copy, String cause) {
-    Replacement in(Phase next) {
+  record Replacement(Phase phase, long clusterId, RepairResponse grant, String copy, String cause) {
+    Replacement withPhase(Phase next) {
       return new Replacement(next, clusterId, grant, copy, cause);
     }
   }

@@ -19,42 +19,42 @@ record RepairPlan(List<LocalMember> members, Set<Long> healthy, List<Repair> rep
   private static final Duration WINDOW = Duration.ofHours(24);
   private static final int REPAIRS_IN_WINDOW_MAX = 2;
   /** How long an unfinished repair blocks other repairs; its server may have died. */
-  private static final Duration TURN_MAX = Duration.ofHours(1);
+  private static final Duration REPAIR_TIMEOUT = Duration.ofHours(1);
 
   /** An allowed repair. It is stored before the member is removed, which distinguishes it from a manual removal. */
   record Repair(long member, String name, List<String> peerUrls, long unixMillis) {}
 
-  RepairAnswer decide(long id) {
+  RepairResponse decide(long id) {
     return repairOf(id).map(this::decide)
-        .orElseGet(() -> RepairAnswer.refused("its member has been removed from the cluster"));
+        .orElseGet(() -> RepairResponse.refused("its member has been removed from the cluster"));
   }
 
-  private RepairAnswer decide(Repair repair) {
+  private RepairResponse decide(Repair repair) {
     if (repair.name().isEmpty()) {
-      return RepairAnswer.refused("its member has never finished starting");
+      return RepairResponse.refused("its member has never finished starting");
     }
     if (others(repair, WINDOW).filter(other -> other.name().equals(repair.name())).count() >= REPAIRS_IN_WINDOW_MAX) {
-      return RepairAnswer.refused("it has been repaired " + REPAIRS_IN_WINDOW_MAX + " times within " + WINDOW.toHours()
-          + " hours; check its disk and memory");
+      return RepairResponse.refused("it has been repaired " + REPAIRS_IN_WINDOW_MAX + " times within "
+          + WINDOW.toHours() + " hours; check its disk and memory");
     }
     long voters = voters().count();
     long confirming = voters().filter(voter -> voter.id() != repair.member() && healthy.contains(voter.id())).count();
     if (confirming <= voters / 2) {
-      return RepairAnswer.later("only " + confirming + " of " + voters + " voting members are healthy, and "
+      return RepairResponse.later("only " + confirming + " of " + voters + " voting members are healthy, and "
           + (voters / 2 + 1) + " are needed");
     }
-    var unfinished = others(repair, TURN_MAX).filter(other -> !other.name().equals(repair.name()))
+    var unfinished = others(repair, REPAIR_TIMEOUT).filter(other -> !other.name().equals(repair.name()))
         .filter(other -> voters().noneMatch(voter -> voter.name().equals(other.name()) && voter.id() != other.member()))
         .findFirst();
     if (unfinished.isPresent()) {
-      return RepairAnswer.later("the repair of " + unfinished.get().name() + " has not finished");
+      return RepairResponse.later("the repair of " + unfinished.get().name() + " has not finished");
     }
     // The member is not removed unless its successor would be admitted.
     var rest = members.stream().filter(member -> member.id() != repair.member()).toList();
     return switch (new AdmissionPlan(rest, healthy, Set.of(), learnersMax).next(repair.name(), repair.peerUrls())) {
-      case Step.Refuse(String sentence) -> RepairAnswer.refused(sentence);
-      case Step.Wait(String reason) -> RepairAnswer.later(reason);
-      case Step.AddLearner _, Step.RemoveLearner _ -> RepairAnswer.SAFE;
+      case Step.Refuse(String sentence) -> RepairResponse.refused(sentence);
+      case Step.Wait(String reason) -> RepairResponse.later(reason);
+      case Step.AddLearner _, Step.RemoveLearner _ -> RepairResponse.SAFE;
     };
   }
 

@@ -25,37 +25,37 @@ record RepairRequests(Settings settings, boolean enabled, DamagedMember damaged,
   private static final int COPIES_MAX = 3;
   /** Twice the space below which a member stops writing. */
   private static final long SPARE_BYTES_MIN = 256L << 20;
-  private static final Duration RESPONSE_MAX = Duration.ofSeconds(30);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
 
   /** Sends {@link RepairAdmission#CHECK} or {@link RepairAdmission#REPLACE} to each peer until one decides. */
-  RepairAnswer send(String verb) throws IOException, DirectoryException {
+  RepairResponse send(String verb) throws IOException, DirectoryException {
     return send(verb, damaged.identity(), damaged.initialPeers());
   }
 
   /** Sends the request for a member whose identity the caller has already read. */
-  RepairAnswer send(String verb, Identity identity, List<String> initialPeers) throws IOException {
+  RepairResponse send(String verb, Identity identity, List<String> initialPeers) throws IOException {
     var peers = files.peers().orElse(initialPeers);
     var obstacle = peers.isEmpty() ? Optional.of("it knows no other member") : obstacle();
     if (obstacle.isPresent()) {
-      return RepairAnswer.refused(obstacle.get());
+      return RepairResponse.refused(obstacle.get());
     }
     var path = "%s%s/%x/%x".formatted(RepairAdmission.PATH, verb, identity.clusterId(), identity.memberId());
     var reasons = new ArrayList<String>();
     for (var peer : peers) {
-      var answer = ask(peer, path);
-      if (answer.verdict() != RepairAnswer.Verdict.LATER) {
-        return answer;
+      var response = sendTo(peer, path);
+      if (response.verdict() != RepairResponse.Verdict.LATER) {
+        return response;
       }
-      reasons.add(peer + ": " + answer.reason());
+      reasons.add(peer + ": " + response.reason());
     }
-    return RepairAnswer.later(String.join("; ", reasons));
+    return RepairResponse.later(String.join("; ", reasons));
   }
 
   private Optional<String> obstacle() throws IOException {
     if (!enabled) {
       return Optional.of("it has --auto-repair=false");
     }
-    if (settings.cluster().forced() || DataDirectory.unlocked(damaged.dataDirectory()).isLeavingOthers()) {
+    if (settings.cluster().forced() || DataDirectory.unlocked(damaged.dataDirectory()).isForcingNewCluster()) {
       return Optional.of("it was started with --force-new-cluster");
     }
     var copies = damaged.copies();
@@ -68,13 +68,13 @@ record RepairRequests(Settings settings, boolean enabled, DamagedMember damaged,
         + Math.ceilDiv(missing, 1 << 20) + " MiB");
   }
 
-  private RepairAnswer ask(String peer, String path) {
+  private RepairResponse sendTo(String peer, String path) {
     try {
-      return new PeerRequests(settings).post(peer, path, RESPONSE_MAX)
-          .flatMap(body -> Records.decode(body.getBytes(UTF_8), RepairAnswer.class))
-          .orElseGet(() -> RepairAnswer.later("that member is starting, is a witness, or runs an earlier release"));
-    } catch (IOException silent) {
-      return RepairAnswer.later(Causes.ofConnection(silent));
+      return new PeerRequests(settings).post(peer, path, RESPONSE_TIMEOUT)
+          .flatMap(body -> Records.decode(body.getBytes(UTF_8), RepairResponse.class))
+          .orElseGet(() -> RepairResponse.later("that member is starting, is a witness, or runs an earlier release"));
+    } catch (IOException unreachable) {
+      return RepairResponse.later(Causes.describeConnectionError(unreachable));
     }
   }
 }

@@ -39,7 +39,7 @@ public record ReturningServer(String member, List<String> peerUrls) {
   }
 
   /** Handles the request on the cluster's side; empty if the request is of another kind. */
-  static Optional<byte[]> answer(byte[] request, StoreMembers members) {
+  static Optional<byte[]> handle(byte[] request, StoreMembers members) {
     return Records.decode(request, ReturningServer.class).map(server -> Records.encode(server.update(members)));
   }
 
@@ -47,9 +47,9 @@ public record ReturningServer(String member, List<String> peerUrls) {
     var known = members.list().stream().filter(each -> Long.toHexString(each.id()).equals(member)).findFirst();
     if (known.isPresent() && !peerUrls.isEmpty() && !peerUrls.equals(known.get().peerUrls())) {
       try {
-        members.move(known.get().id(), PeerUrls.sound(peerUrls));
-      } catch (PeerUrls.Wrong wrong) {
-        throw Refusals.badRequest("invalid --initial-advertise-peer-urls: " + wrong.getMessage());
+        members.updatePeerUrls(known.get().id(), PeerUrls.validateAndSort(peerUrls));
+      } catch (PeerUrls.InvalidUrlException invalid) {
+        throw Refusals.badRequest("invalid --initial-advertise-peer-urls: " + invalid.getMessage());
       }
       LOG.info("The server {} has moved to {}", known.get().name(), peerUrls);
     }

@@ -102,7 +102,7 @@ public record ServerJoin(Optional<JoinTicket> ticket, Settings settings, Path ce
     return JoinedState.read(dataDirectory()).filter(state -> !state.promoted()).isPresent();
   }
 
-  public void promoted() throws IOException {
+  public void recordPromotion() throws IOException {
     var state = JoinedState.read(dataDirectory()).orElseThrow();
     new JoinedState(state.name(), state.peerUrls(), state.tlsNames(), true).write(dataDirectory());
     LOG.info("Promoted to a voting member");

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * cluster has added the new member and that is recorded on disk. A server that is killed before then asks again; one
  * that is killed later finishes from the record. The rest proceeds like a {@link ServerJoin}.
  *
- * <p>The starting thread runs it, except for {@link #noteFailure}.
+ * <p>The starting thread runs it, except for {@link #recordFailure}.
  */
 public final class ServerRepair {
   private static final Logger LOG = LoggerFactory.getLogger(ServerRepair.class);
@@ -37,7 +37,7 @@ public final class ServerRepair {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   /** Enough for an election. A member that may still start does not wait longer: the majority may need its vote. */
   private static final Duration TIMEOUT_BEFORE_START = Duration.ofSeconds(10);
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   private final Settings settings;
   private final Path dataDirectory;
@@ -76,16 +76,16 @@ public final class ServerRepair {
         setAside(locked, granted.get());
       }
     } else if (files.damage().isPresent()) {
-      var answer = replace(TIMEOUT_BEFORE_START);
-      if (!answer.allows()) {
-        refuseWrongKeys(answer);
-        LOG.warn("Trying the damaged data again, because this server cannot repair itself: {}", answer.reason());
+      var response = replace(TIMEOUT_BEFORE_START);
+      if (!response.allows()) {
+        refuseWrongKeys(response);
+        LOG.warn("Trying the damaged data again, because this server cannot repair itself: {}", response.reason());
       }
     }
     try {
       return start.run();
     } catch (IOException | RuntimeException failed) {
-      noteFailure(failed);
+      recordFailure(failed);
       if (!DamagedMember.isDamage(failed) || !replaceIfDamaged(Causes.of(failed))) {
         throw failed;
       }
@@ -94,7 +94,7 @@ public final class ServerRepair {
   }
 
   /** Refuses to start if the store has wrong keys: unlike unreadable files, they would be served to clients. */
-  private void refuseWrongKeys(RepairAnswer refusal) throws IOException {
+  private void refuseWrongKeys(RepairResponse refusal) throws IOException {
     var damage = files.damage().orElseThrow();
     if (DamagedMember.hasWrongKeys(damage) && requests.enabled() && !settings.cluster().forced()) {
       throw new UserError(cannotRepair(damage, refusal)
@@ -103,7 +103,7 @@ public final class ServerRepair {
   }
 
   /** Remembers a failure of the member if it is damage. Thread-safe. */
-  public void noteFailure(Throwable failure) {
+  public void recordFailure(Throwable failure) {
     lastFailure = Optional.of(failure);
     try {
       if (DamagedMember.isDamage(failure)) {
@@ -124,46 +124,46 @@ public final class ServerRepair {
     if (files.damage().isEmpty()) {
       return false;
     }
-    var answer = replace(TIMEOUT);
-    if (!answer.allows()) {
-      throw new UserError(cannotRepair(failure, answer));
+    var response = replace(TIMEOUT);
+    if (!response.allows()) {
+      throw new UserError(cannotRepair(failure, response));
     }
     return true;
   }
 
-  private static String cannotRepair(String failure, RepairAnswer refusal) {
+  private static String cannotRepair(String failure, RepairResponse refusal) {
     return failure + ". This server cannot repair itself: " + refusal.reason();
   }
 
-  private RepairAnswer replace(Duration timeout) throws IOException, DirectoryException, InterruptedException {
+  private RepairResponse replace(Duration timeout) throws IOException, DirectoryException, InterruptedException {
     try (var locked = DataDirectory.open(dataDirectory)) {
       var cause = files.damage().orElseThrow();
       LOG.warn("This server's data is damaged: {}", cause);
-      var answer = request(timeout);
-      if (answer.allows()) {
+      var response = request(timeout);
+      if (response.allows()) {
         var replacement = new Replacement(
-            Phase.GRANTED, damaged.identity().clusterId(), answer, damaged.nextCopy(clock.instant()), cause);
+            Phase.GRANTED, damaged.identity().clusterId(), response, damaged.nextCopyName(clock.instant()), cause);
         files.setReplacement(replacement);
         setAside(locked, replacement);
       }
-      return answer;
+      return response;
     }
   }
 
-  private RepairAnswer request(Duration timeout) throws IOException, DirectoryException, InterruptedException {
+  private RepairResponse request(Duration timeout) throws IOException, DirectoryException, InterruptedException {
     var end = clock.instant().plus(timeout);
     var identity = damaged.identity();
     var initialPeers = damaged.initialPeers();
     var reported = new AtomicReference<>("");
-    return Wait.forever().every(PAUSE).untilPresent(() -> {
-      var answer = requests.send(RepairAdmission.REPLACE, identity, initialPeers);
-      if (answer.verdict() != RepairAnswer.Verdict.LATER || clock.instant().isAfter(end)) {
-        return Optional.of(answer);
+    return Wait.forever().every(RETRY_DELAY).untilPresent(() -> {
+      var response = requests.send(RepairAdmission.REPLACE, identity, initialPeers);
+      if (response.verdict() != RepairResponse.Verdict.LATER || clock.instant().isAfter(end)) {
+        return Optional.of(response);
       }
-      if (!answer.reason().equals(reported.getAndSet(answer.reason()))) {
-        LOG.warn("Waiting to repair this server: {}", answer.reason());
+      if (!response.reason().equals(reported.getAndSet(response.reason()))) {
+        LOG.warn("Waiting to repair this server: {}", response.reason());
       }
-      return Optional.<RepairAnswer>empty();
+      return Optional.<RepairResponse>empty();
     }).orElseThrow();
   }
 
@@ -174,7 +174,7 @@ public final class ServerRepair {
     damaged.replace(locked, replacement.copy(), grant.successor(), grant.members());
     files.clearDamage();
     lastFailure = Optional.empty();
-    files.setReplacement(replacement.in(Phase.SET_ASIDE));
+    files.setReplacement(replacement.withPhase(Phase.SET_ASIDE));
     LOG.warn("Moved the damaged data to {}; joining again as learner {}", files.directory().resolve(replacement.copy()),
         Long.toHexString(grant.successor()));
   }
@@ -191,7 +191,7 @@ public final class ServerRepair {
    */
   public AutoCloseable watch(RunningMember member, Consumer<String> exit) throws IOException {
     files.clearDamage(); // the operator may have put the files back; otherwise it is found again
-    lastFailure.ifPresent(this::noteFailure); // the member may have failed just now
+    lastFailure.ifPresent(this::recordFailure); // the member may have failed just now
     return new DamageWatch(member, requests, exit).start();
   }
 
@@ -207,7 +207,7 @@ public final class ServerRepair {
       events.accept("StoreRepaired", "Server " + settings.member().name() + " has joined again as member "
           + Long.toHexString(done.get().grant().successor()) + ", and keeps its damaged data in "
           + files.directory().resolve(done.get().copy()) + ": " + done.get().cause());
-      files.setReplacement(done.get().in(Phase.ANNOUNCED));
+      files.setReplacement(done.get().withPhase(Phase.ANNOUNCED));
     }
   }
 }

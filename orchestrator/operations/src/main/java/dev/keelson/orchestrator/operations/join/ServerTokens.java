@@ -48,7 +48,7 @@ final class ServerTokens {
   synchronized void reseal(ClusterSeal rotated) {
     seal = rotated;
     var _ = record.updateIf(recorded -> recorded.filter(each -> seal.boxes().getFirst().open(each.sealed()).isEmpty())
-        .flatMap(each -> open(each).map(token -> new Recorded(each.id(), sealed(token), each.retired()))));
+        .flatMap(each -> decrypt(each).map(token -> new Recorded(each.id(), sealed(token), each.retired()))));
   }
 
   /** Updates the file when another server replaces the token, until the result is closed. Backups use the file. */
@@ -57,16 +57,16 @@ final class ServerTokens {
   }
 
   private synchronized void refreshFile() throws IOException {
-    var recorded = record.read().filter(each -> open(each).isPresent());
+    var recorded = record.read().filter(each -> decrypt(each).isPresent());
     if (recorded.isPresent()
         && JoinToken.read(file).map(own -> recorded.get().retired().contains(own.id())).orElse(true)) {
-      var _ = keep(recorded.get());
+      var _ = saveToFile(recorded.get());
     }
   }
 
   /** Empty if the cluster has none, or its CA has been replaced since. */
   Optional<JoinToken> read() {
-    return record.read().flatMap(this::open);
+    return record.read().flatMap(this::decrypt);
   }
 
   /**
@@ -79,21 +79,21 @@ final class ServerTokens {
     if (!create && own.isEmpty() && read().isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(keep(record.update(recorded -> {
+    return Optional.of(saveToFile(record.update(recorded -> {
       var known = recorded.stream().flatMap(ServerTokens::ids).toList();
       return own.filter(token -> !known.contains(token.id())).map(token -> successor(recorded, token))
-          .or(() -> recorded.filter(current -> open(current).isPresent()))
+          .or(() -> recorded.filter(current -> decrypt(current).isPresent()))
           .orElseGet(() -> successor(recorded, JoinToken.forServers(random)));
     })));
   }
 
   synchronized Current rotate() throws IOException {
     var _ = reconcile(true); // so that the token in the file is retired even if it was never recorded
-    return keep(record.update(recorded -> successor(recorded, JoinToken.forServers(random))));
+    return saveToFile(record.update(recorded -> successor(recorded, JoinToken.forServers(random))));
   }
 
-  private Current keep(Recorded recorded) throws IOException {
-    var token = open(recorded).orElseThrow();
+  private Current saveToFile(Recorded recorded) throws IOException {
+    var token = decrypt(recorded).orElseThrow();
     if (!JoinToken.read(file).equals(Optional.of(token))) {
       token.write(file);
     }
@@ -112,7 +112,7 @@ final class ServerTokens {
     return Stream.concat(Stream.of(recorded.id()), recorded.retired().stream());
   }
 
-  private Optional<JoinToken> open(Recorded recorded) {
+  private Optional<JoinToken> decrypt(Recorded recorded) {
     return seal.open(List.of(recorded.sealed()))
         .flatMap(text -> JoinToken.parse(new String(text, StandardCharsets.US_ASCII)));
   }

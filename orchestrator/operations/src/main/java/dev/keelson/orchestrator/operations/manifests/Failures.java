@@ -11,7 +11,7 @@ import dev.keelson.orchestrator.status.Refusal;
 final class Failures {
   private Failures() {}
 
-  static String of(ObjectId id, RuntimeException failure) {
+  static String describe(ObjectId id, RuntimeException failure) {
     if (!(failure instanceof Refusal refusal)) {
       return id + ": " + (id.is("", "Secret") ? failure.getClass().getSimpleName() : Causes.of(failure));
     }

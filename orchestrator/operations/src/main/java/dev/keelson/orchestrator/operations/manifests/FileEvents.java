@@ -17,7 +17,7 @@ record FileEvents(EventRecorder recorder) {
   private static final Logger LOG = LoggerFactory.getLogger(FileEvents.class);
   private static final int NAMED_MAX = 5;
 
-  void changed(FileState state) {
+  void reportState(FileState state) {
     switch (state.phase()) {
       case PENDING -> { }
       case APPLIED -> record(state.path(), EventType.NORMAL, "Applied", state.message());
@@ -31,7 +31,7 @@ record FileEvents(EventRecorder recorder) {
   /**
    * @param servers the servers whose copies of the file still have some of the objects
    */
-  void pruned(String path, Map<Pruned, List<ObjectId>> outcomes, List<String> servers) {
+  void reportPruning(String path, Map<Pruned, List<ObjectId>> outcomes, List<String> servers) {
     var deleted = outcomes.getOrDefault(Pruned.DELETED, List.of());
     var kept = outcomes.getOrDefault(Pruned.KEPT, List.of());
     if (!servers.isEmpty()) {
@@ -61,7 +61,7 @@ record FileEvents(EventRecorder recorder) {
     }
     var about = ApiObject.of(
         JsonNodeFactory.instance.objectNode().put("apiVersion", "keelson.dev/v1").put("kind", "Manifest"));
-    about.editMetadata().setNamespace(Inventories.NAMESPACE).setName(Copy.label(path));
+    about.editMetadata().setNamespace(Inventories.NAMESPACE).setName(FileInventory.label(path));
     recorder.record(about, type, reason, text);
   }
 }

@@ -23,7 +23,7 @@ final class Limits {
   /** Failures are reported late, because the object may need a CRD or namespace that has only just been applied. */
   static final Duration REPORT_DELAY = Duration.ofSeconds(4);
   /** After this time, a failure postpones the rest of a file, so a webhook timeout delays other files only once. */
-  static final Duration TURN = Duration.ofSeconds(5);
+  static final Duration FILE_TIME_SLICE = Duration.ofSeconds(5);
   static final Duration RETRY_DELAY_MAX = Duration.ofSeconds(30);
 
   private Limits() {}

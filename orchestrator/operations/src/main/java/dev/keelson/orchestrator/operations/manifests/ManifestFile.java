@@ -56,8 +56,8 @@ record ManifestFile(FileStamp stamp, List<Entry> entries, Optional<String> error
   }
 
   private static Entry entry(int index, ObjectNode object) {
-    return new Entry(index, object.path("apiVersion").asText(), ObjectId.of(object), Copy.digest(object.toString()),
-        Applier.isOptional(object));
+    return new Entry(index, object.path("apiVersion").asText(), ObjectId.of(object),
+        FileInventory.digest(object.toString()), Applier.isOptional(object));
   }
 
   private static ManifestFile broken(FileStamp stamp, String error, String text) {

@@ -18,12 +18,12 @@ import java.util.Optional;
 final class ManifestSync {
   private final String path;
   private final ManifestFile file;
-  /** The result of {@link #rivals} for each object at the time when it was applied. */
+  /** The result of {@link #competingWrites} for each object at the time when it was applied. */
   private final Map<ObjectId, List<String>> applied = new HashMap<>();
 
   private final Map<ObjectId, Located> located = new LinkedHashMap<>();
   private final List<ObjectId> unlocated = new ArrayList<>();
-  private final List<ObjectId> leftOut = new ArrayList<>();
+  private final List<ObjectId> skippedOptional = new ArrayList<>();
   private final List<String> failures = new ArrayList<>();
   private final List<String> conflicts = new ArrayList<>();
   private boolean isRecorded;
@@ -43,7 +43,7 @@ final class ManifestSync {
 
   /** Whether a later pass may have another result, although no file and no inventory has changed. */
   boolean isUnfinished() {
-    return !failures.isEmpty() || !conflicts.isEmpty() || !leftOut.isEmpty();
+    return !failures.isEmpty() || !conflicts.isEmpty() || !skippedOptional.isEmpty();
   }
 
   /** Whether the file may be meant to have an object that its inventory cannot list. */
@@ -54,7 +54,7 @@ final class ManifestSync {
 
   /** Records the file's objects in its inventory. */
   void claim(Pass pass) {
-    List.of(unlocated, leftOut, failures, conflicts).forEach(List::clear);
+    List.of(unlocated, skippedOptional, failures, conflicts).forEach(List::clear);
     located.clear();
     isRecorded = false;
     if (isBroken()) {
@@ -70,10 +70,10 @@ final class ManifestSync {
     isRecorded = true;
   }
 
-  /** Returns the copy's objects with every digest replaced by {@link Copy#HELD}. */
-  static Map<ObjectId, String> held(Copy copy) {
+  /** Returns the copy's objects with every digest replaced by {@link FileInventory#HELD}. */
+  static Map<ObjectId, String> held(FileInventory copy) {
     var objects = new HashMap<>(copy.objects());
-    objects.replaceAll((_, value) -> Copy.isDigest(value) ? Copy.HELD : value);
+    objects.replaceAll((_, value) -> FileInventory.isDigest(value) ? FileInventory.HELD : value);
     return objects;
   }
 
@@ -88,13 +88,13 @@ final class ManifestSync {
         return;
       }
       if (entry.isOptional()) {
-        leftOut.add(entry.id());
+        skippedOptional.add(entry.id());
         return;
       }
       failures.add(entry.id() + ": the cluster does not serve this kind in " + entry.apiVersion()
           + "; correct the kind or the apiVersion, or install its CRD");
     } catch (RuntimeException failed) {
-      failures.add(Failures.of(entry.id(), failed));
+      failures.add(Failures.describe(entry.id(), failed));
     }
     unlocated.add(entry.id());
   }
@@ -107,12 +107,12 @@ final class ManifestSync {
     var copy = pass.copies().own(path);
     pass.copies().differing(copy).ifPresent(other -> conflicts.add("the file differs between "
         + copy.holder().server() + " and " + other.holder().server() + "; where they disagree, the newer one on "
-        + (Copy.PRECEDENCE.compare(copy, other) > 0 ? copy : other).holder().server() + " applies"));
-    var end = pass.clock().instant().plus(Limits.TURN);
+        + (FileInventory.PRECEDENCE.compare(copy, other) > 0 ? copy : other).holder().server() + " applies"));
+    var end = pass.clock().instant().plus(Limits.FILE_TIME_SLICE);
     List<ObjectNode> objects = List.of();
     for (var each : located.values()) {
       var id = each.location().id();
-      var rivals = rivals(pass, copy, id);
+      var rivals = competingWrites(pass, copy, id);
       if (rivals.isEmpty()) {
         applied.remove(id);
       } else if (!rivals.get().equals(applied.get(id))) {
@@ -142,7 +142,7 @@ final class ManifestSync {
       hasUnannouncedWrites = true;
       return true;
     } catch (RuntimeException failed) {
-      failures.add(Failures.of(location.id(), failed));
+      failures.add(Failures.describe(location.id(), failed));
       return false;
     }
   }
@@ -152,12 +152,12 @@ final class ManifestSync {
    * copy yet. The description changes when they have finished. Empty if the copies disagree, and another is
    * the newest.
    */
-  private Optional<List<String>> rivals(Pass pass, Copy copy, ObjectId id) {
+  private Optional<List<String>> competingWrites(Pass pass, FileInventory copy, ObjectId id) {
     var others = pass.copies().others(copy, id).stream()
-        .filter(other -> !other.digestOrState(id).equals(Copy.HELD)).toList();
+        .filter(other -> !other.digestOrState(id).equals(FileInventory.HELD)).toList();
     var rivals = others.stream().filter(other -> !other.digestOrState(id).equals(copy.digestOrState(id))).toList();
-    var newest = others.stream().filter(other -> other.keeps(id)).max(Copy.PRECEDENCE)
-        .filter(other -> Copy.PRECEDENCE.compare(other, copy) > 0);
+    var newest = others.stream().filter(other -> other.keeps(id)).max(FileInventory.PRECEDENCE)
+        .filter(other -> FileInventory.PRECEDENCE.compare(other, copy) > 0);
     if (newest.isPresent() && rivals.stream().anyMatch(other -> other.keeps(id))) {
       if (rivals.contains(newest.get()) && !newest.get().path().equals(path)) {
         conflicts.add(id + " is not applied, because the newer file " + newest.get() + " has it with other content");
@@ -165,22 +165,24 @@ final class ManifestSync {
       return Optional.empty();
     }
     return Optional.of(
-        rivals.stream().map(other -> other.name() + " " + (other.keeps(id) ? other.applies() : Copy.PRUNING)).toList());
+        rivals.stream().map(other -> other.name() + " " + (other.keeps(id) ? other.applies() : FileInventory.PRUNING))
+        .toList());
   }
 
   private FileState state() {
     if (!failures.isEmpty()) {
-      return new FileState(path, Phase.FAILED, first(failures));
+      return new FileState(path, Phase.FAILED, summarize(failures));
     }
     if (!conflicts.isEmpty()) {
-      return new FileState(path, Phase.CONFLICT, first(conflicts));
+      return new FileState(path, Phase.CONFLICT, summarize(conflicts));
     }
     return new FileState(path, Phase.APPLIED, "applied " + located.size()
         + (located.size() == 1 ? " object" : " objects")
-        + (leftOut.isEmpty() ? "" : "; left out, because their kinds are not served: " + FileEvents.names(leftOut)));
+        + (skippedOptional.isEmpty() ? "" : "; left out, because their kinds are not served: "
+            + FileEvents.names(skippedOptional)));
   }
 
-  static String first(List<String> problems) {
+  static String summarize(List<String> problems) {
     return problems.getFirst() + (problems.size() > 1 ? " (and " + (problems.size() - 1) + " more)" : "");
   }
 }

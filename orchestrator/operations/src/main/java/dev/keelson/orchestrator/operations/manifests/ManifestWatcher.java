@@ -59,7 +59,7 @@ public final class ManifestWatcher implements AutoCloseable {
   int scan() {
     var scan = DirectoryScan.of(server.directory());
     try {
-      follow(scan);
+      processScan(scan);
     } catch (IOException | RuntimeException failed) {
       if (!lastFailure.equals(Causes.of(failed)) && !Thread.currentThread().isInterrupted()) {
         lastFailure = Causes.of(failed);
@@ -69,7 +69,7 @@ public final class ManifestWatcher implements AutoCloseable {
     return scan.files().size();
   }
 
-  private void follow(DirectoryScan scan) throws IOException {
+  private void processScan(DirectoryScan scan) throws IOException {
     var running = schedule;
     if (running == null) {
       boolean isMissing = !scan.unusable().isEmpty() && Files.notExists(server.directory(), LinkOption.NOFOLLOW_LINKS);
@@ -83,7 +83,7 @@ public final class ManifestWatcher implements AutoCloseable {
       AtomicFile.writeSecret(server.tokenFile(), token + "\n");
       hasToken = true;
     }
-    if (running.scanned(scan) && hasToken) {
+    if (running.onScan(scan) && hasToken) {
       // Without the token, the next start does not load the inventories.
       Files.deleteIfExists(server.tokenFile());
       hasToken = false;

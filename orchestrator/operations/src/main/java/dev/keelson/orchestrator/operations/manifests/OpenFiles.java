@@ -39,7 +39,7 @@ final class OpenFiles {
       for (var descriptor : descriptors) {
         writtenFile(descriptor).ifPresent(file -> found.put(file, process.getFileName().toString()));
       }
-    } catch (IOException | DirectoryIteratorException gone) {
+    } catch (IOException | DirectoryIteratorException exited) {
       // It has exited, or belongs to another user.
     }
   }

@@ -29,7 +29,7 @@ final class PassSchedule implements AutoCloseable {
   private DirectoryScan previous;
   private int attempts;
   /** The scans until the next retry; negative if none is needed. */
-  private long countdown = -1;
+  private long scansUntilRetry = -1;
   private String lastFailure = "";
   private volatile List<FileState> states = List.of();
 
@@ -38,39 +38,39 @@ final class PassSchedule implements AutoCloseable {
     this.server = server;
     this.previous = first;
     this.events = EventWriter.start(client, server.clock());
-    this.reconciler = new Reconciler(client, new Copy.Holder(server.name(), server.member(), token), server.members(),
-        new FileEvents(events.recorder(new EventSource("manifests", server.name()))), server.clock());
+    this.reconciler = new Reconciler(client, new FileInventory.Holder(server.name(), server.member(), token),
+        server.members(), new FileEvents(events.recorder(new EventSource("manifests", server.name()))), server.clock());
     this.inventories = TypedInformer.start(client, Secret.TYPE, Reconciler.inventories(client).selection(),
         server.random(), Secret::removeData);
     var _ = inventories.listen((_, _) -> isDue.set(true));
   }
 
   /** Returns true if a pass has found that this server has no files, and none to prune. */
-  boolean scanned(DirectoryScan scan) {
+  boolean onScan(DirectoryScan scan) {
     var before = previous;
     previous = scan;
     boolean hasChanged = !scan.equals(before);
     attempts = hasChanged ? 0 : attempts;
     // After a change, the next scan shows whether the files have settled.
-    if (!isDue.getAndSet(hasChanged) && !hasChanged && --countdown != 0) {
+    if (!isDue.getAndSet(hasChanged) && !hasChanged && --scansUntilRetry != 0) {
       return false;
     }
     var start = server.clock().instant();
     try {
-      states = reconciler.pass(before, scan);
+      states = reconciler.reconcile(before, scan);
       lastFailure = "";
     } catch (RuntimeException failed) {
       if (!lastFailure.equals(Causes.of(failed)) && !Thread.currentThread().isInterrupted()) {
         lastFailure = Causes.of(failed);
         LOG.warn("Failed to read the inventories of the manifests; will retry: {}", lastFailure);
       }
-      countdown = RETRIES.after(++attempts).dividedBy(Limits.SCAN_PERIOD);
+      scansUntilRetry = RETRIES.after(++attempts).dividedBy(Limits.SCAN_PERIOD);
       return false;
     }
     if (reconciler.isUrgent(start)) {
-      countdown = 1;
+      scansUntilRetry = 1;
     } else {
-      countdown = reconciler.isUnfinished() ? RETRIES.after(++attempts).dividedBy(Limits.SCAN_PERIOD) : -1;
+      scansUntilRetry = reconciler.isUnfinished() ? RETRIES.after(++attempts).dividedBy(Limits.SCAN_PERIOD) : -1;
     }
     return states.isEmpty() && scan.equals(DirectoryScan.EMPTY) && !hasChanged;
   }

@@ -22,7 +22,7 @@ record Pruning(Pass pass, Function<ObjectId, Optional<String>> mentionedBy) {
     var copy = pass.copies().own(path);
     var objects = new HashMap<>(copy.objects());
     var dropped = new ArrayList<ObjectId>();
-    for (var id : copy.objects().keySet().stream().filter(each -> !Copy.isDigest(copy.digestOrState(each)))
+    for (var id : copy.objects().keySet().stream().filter(each -> !FileInventory.isDigest(copy.digestOrState(each)))
         .sorted(Comparator.comparingInt(ObjectId::stage).reversed().thenComparing(ObjectId::toString)).toList()) {
       mentionedBy.apply(id).ifPresentOrElse(
           other -> problems.add(id + " is not pruned yet, because it may have moved to " + other + ", which fails"),
@@ -31,14 +31,14 @@ record Pruning(Pass pass, Function<ObjectId, Optional<String>> mentionedBy) {
     if (dropped.isEmpty()) {
       return problems;
     }
-    dropped.forEach(id -> objects.put(id, Copy.PRUNING));
+    dropped.forEach(id -> objects.put(id, FileInventory.PRUNING));
     pass.copies().write(copy.with(copy.modified(), objects));
     pass.copies().read();
     var outcomes = new EnumMap<Pruned, List<ObjectId>>(Pruned.class);
-    var elsewhere = new ArrayList<Copy>();
+    var elsewhere = new ArrayList<FileInventory>();
     for (var id : dropped) {
       var keepers = pass.copies().others(copy, id).stream().filter(other -> other.keeps(id)).toList();
-      keepers.stream().filter(other -> other.path().equals(path) && Copy.isDigest(other.digestOrState(id)))
+      keepers.stream().filter(other -> other.path().equals(path) && FileInventory.isDigest(other.digestOrState(id)))
           .forEach(elsewhere::add);
       try {
         if (keepers.isEmpty()) {
@@ -46,10 +46,11 @@ record Pruning(Pass pass, Function<ObjectId, Optional<String>> mentionedBy) {
         }
         objects.remove(id);
       } catch (RuntimeException failed) {
-        problems.add("cannot prune " + Failures.of(id, failed));
+        problems.add("cannot prune " + Failures.describe(id, failed));
       }
     }
-    pass.events().pruned(path, outcomes, elsewhere.stream().map(other -> other.holder().server()).distinct().toList());
+    pass.events().reportPruning(path, outcomes, elsewhere.stream().map(other -> other.holder().server()).distinct()
+        .toList());
     pass.copies().write(copy.with(copy.modified(), objects));
     return problems;
   }

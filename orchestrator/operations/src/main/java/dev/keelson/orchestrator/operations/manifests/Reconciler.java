@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /** Reconciles the cluster with this server's directory, in passes. Only the worker "manifests" uses it. */
 final class Reconciler {
   private final ApiClient client;
-  private final Copy.Holder self;
+  private final FileInventory.Holder self;
   private final Supplier<Set<String>> members;
   private final FileEvents events;
   private final InstantSource clock;
@@ -28,7 +28,7 @@ final class Reconciler {
   private List<FileState> states = List.of();
 
   /** @param members the ids of the current members */
-  Reconciler(ApiClient client, Copy.Holder self, Supplier<Set<String>> members, FileEvents events,
+  Reconciler(ApiClient client, FileInventory.Holder self, Supplier<Set<String>> members, FileEvents events,
       InstantSource clock) {
     this.client = client;
     this.self = self;
@@ -42,8 +42,8 @@ final class Reconciler {
   }
 
   /** Throws if the inventories cannot be read. All files are claimed before any is pruned, so objects can move. */
-  List<FileState> pass(DirectoryScan previous, DirectoryScan scan) {
-    var copies = new Copies(inventories(client), self, members);
+  List<FileState> reconcile(DirectoryScan previous, DirectoryScan scan) {
+    var copies = new FileInventories(inventories(client), self, members);
     var pass = new Pass(Applier.ofDirectory(client), new ServedKinds(client), copies, new OpenFiles(), events, clock);
     track(previous, scan, copies.ownPaths());
     // Failing files go last, because they may be slow.
@@ -65,14 +65,14 @@ final class Reconciler {
     paths.addAll(recorded);
     files.keySet().retainAll(paths);
     for (var path : paths) {
-      var found = finding(scan, path);
-      var finding = found.equals(finding(previous, path)) ? found : Absent.UNKNOWN;
+      var found = presenceOf(scan, path);
+      var presence = found.equals(presenceOf(previous, path)) ? found : Absent.UNKNOWN;
       files.compute(path, (_, file) ->
-          file != null && file.finding().equals(finding) ? file : new TrackedFile(path, finding, clock.instant()));
+          file != null && file.presence().equals(presence) ? file : new TrackedFile(path, presence, clock.instant()));
     }
   }
 
-  private static TrackedFile.Finding finding(DirectoryScan scan, String path) {
+  private static TrackedFile.Presence presenceOf(DirectoryScan scan, String path) {
     if (scan.isSkipped(path)) {
       return Absent.SKIPPED;
     }
@@ -80,7 +80,7 @@ final class Reconciler {
     return stamp != null ? new TrackedFile.Present(stamp) : scan.isUnknown(path) ? Absent.UNKNOWN : Absent.REMOVED;
   }
 
-  private List<FileState> report(DirectoryScan previous, DirectoryScan scan, List<Copy> orphans) {
+  private List<FileState> report(DirectoryScan previous, DirectoryScan scan, List<FileInventory> orphans) {
     var byPath = new TreeMap<String, FileState>();
     files.values().forEach(file -> file.state(clock.instant()).ifPresent(state -> byPath.put(file.path(), state)));
     scan.unusable().forEach((path, cause) -> {
@@ -92,7 +92,7 @@ final class Reconciler {
     orphans.forEach(orphan -> next.add(new FileState(orphan.path(), Phase.ORPHANED, "only " + orphan.holder().server()
         + " had this file, before it was removed, reinstalled or restored; its objects are kept. Put the file on a"
         + " server, or delete the Secret " + Inventories.NAMESPACE + "/" + orphan.name() + " to forget it")));
-    next.stream().filter(state -> !states.contains(state)).forEach(events::changed);
+    next.stream().filter(state -> !states.contains(state)).forEach(events::reportState);
     states = List.copyOf(next);
     return states;
   }

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * calls {@link #claim}, {@link #apply} and {@link #prune}, in this order.
  */
 final class TrackedFile {
-  sealed interface Finding {}
+  sealed interface Presence {}
 
-  record Present(FileStamp stamp) implements Finding {}
+  record Present(FileStamp stamp) implements Presence {}
 
-  enum Absent implements Finding {
+  enum Absent implements Presence {
     /** The last two scans differ, or the directory cannot be read. Its inventory is left alone. */
     UNKNOWN,
     SKIPPED,
@@ -26,7 +26,7 @@ final class TrackedFile {
   }
 
   private final String path;
-  private final Finding finding;
+  private final Presence presence;
   private final Instant since;
   private @Nullable ManifestSync sync;
   private FileState state;
@@ -34,9 +34,9 @@ final class TrackedFile {
   private boolean proceeds;
   private boolean awaitsPruning;
 
-  TrackedFile(String path, Finding finding, Instant since) {
+  TrackedFile(String path, Presence presence, Instant since) {
     this.path = path;
-    this.finding = finding;
+    this.presence = presence;
     this.since = since;
     this.state = new FileState(path, Phase.PENDING, "");
   }
@@ -45,8 +45,8 @@ final class TrackedFile {
     return path;
   }
 
-  Finding finding() {
-    return finding;
+  Presence presence() {
+    return presence;
   }
 
   boolean hasFailed() {
@@ -80,15 +80,15 @@ final class TrackedFile {
     proceeds = true;
     awaitsPruning = false;
     attempt(() -> {
-      if (finding instanceof Present(var stamp)) {
+      if (presence instanceof Present(var stamp)) {
         sync = sync == null ? new ManifestSync(path, ManifestFile.read(stamp, pass.open())) : sync;
         sync.claim(pass);
-      } else if (finding == Absent.UNKNOWN) {
+      } else if (presence == Absent.UNKNOWN) {
         state = new FileState(path, Phase.PENDING, "it is being changed, or cannot be read");
       } else {
         var copy = pass.copies().own(path);
         pass.copies().write(copy.with(copy.modified(), ManifestSync.held(copy)));
-        state = finding == Absent.SKIPPED
+        state = presence == Absent.SKIPPED
             ? new FileState(path, Phase.SKIPPED, "it has a .skip file, so it is neither applied nor pruned")
             : new FileState(path, Phase.PENDING, "it was removed");
       }
@@ -102,7 +102,7 @@ final class TrackedFile {
   /** A file with any failure prunes nothing: it may be incomplete, or its replacement of an object may be missing. */
   void prune(Pass pass, Pruning pruning, Duration delay) {
     var copy = pass.copies().own(path);
-    if ((sync == null && finding != Absent.REMOVED) || hasFailed() || copy.wanted().size() == copy.objects().size()) {
+    if ((sync == null && presence != Absent.REMOVED) || hasFailed() || copy.desired().size() == copy.objects().size()) {
       return;
     }
     awaitsPruning = true;
@@ -110,19 +110,19 @@ final class TrackedFile {
       attempt(() -> {
         var problems = pruning.run(path);
         awaitsPruning = !problems.isEmpty();
-        state = problems.isEmpty() ? state : new FileState(path, Phase.FAILED, ManifestSync.first(problems));
+        state = problems.isEmpty() ? state : new FileState(path, Phase.FAILED, ManifestSync.summarize(problems));
       });
     }
   }
 
   /** Empty for a file that was removed and is pruned. */
   Optional<FileState> state(Instant now) {
-    if (finding == Absent.REMOVED && !isUnfinished()) {
+    if (presence == Absent.REMOVED && !isUnfinished()) {
       return Optional.empty();
     }
-    boolean mayPass = (hasFailed() || state.phase() == Phase.CONFLICT) && isUnfinished()
+    boolean mayBeTransient = (hasFailed() || state.phase() == Phase.CONFLICT) && isUnfinished()
         && !isOlderThan(Limits.REPORT_DELAY, now);
-    return Optional.of(mayPass ? new FileState(path, Phase.PENDING, state.message()) : state);
+    return Optional.of(mayBeTransient ? new FileState(path, Phase.PENDING, state.message()) : state);
   }
 
   private interface Step {

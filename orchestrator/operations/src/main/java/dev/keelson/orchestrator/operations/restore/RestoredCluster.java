@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adapts the Kubernetes state when a restored store continues as a new cluster: {@link #found} edits the files, and
- * {@link #announce} notifies the nodes once the first server runs.
+ * Adapts the Kubernetes state when a restored store continues as a new cluster: {@link #startNewCluster} edits the
+ * files, and {@link #announce} notifies the nodes once the first server runs.
  *
  * @param dataDirectory the data directory of the restored member
  */
@@ -33,12 +33,12 @@ public record RestoredCluster(Path dataDirectory) {
   private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofMinutes(1));
 
   /** The leases of the lost servers. They are deleted, so that the new server need not wait until they expire. */
-  private static final List<String> HELD_BY_SERVERS = List.of("/registry/masterleases/",
+  private static final List<String> SERVER_LEASES = List.of("/registry/masterleases/",
       "/registry/leases/kube-system/kube-controller-manager", "/registry/leases/kube-system/kube-scheduler",
       "/registry/leases/kube-system/keelson-api-address-");
 
   /** The content of a marker file that exists until the nodes have been notified. */
-  record Unannounced(long revision) {}
+  record PendingNotice(long revision) {}
 
   /** Whether the state has that Node. False if Nodes are encrypted. */
   public boolean hasNode(String name, String uid) throws IOException {
@@ -54,10 +54,11 @@ public record RestoredCluster(Path dataDirectory) {
         .flatMap(settings -> settings.path("flags").valueStream()).map(JsonNode::asText).toList();
   }
 
-  /** See {@link Successor#found}. */
-  public void found(List<String> peerUrls, Path replaced, Instant now) throws IOException, DirectoryException {
-    long revision = new Successor(dataDirectory).found(peerUrls, HELD_BY_SERVERS, replaced, now);
-    Records.write(file(), new Unannounced(revision));
+  /** See {@link Successor#bootstrap}. */
+  public void startNewCluster(List<String> peerUrls, Path replaced, Instant now) throws IOException,
+      DirectoryException {
+    long revision = new Successor(dataDirectory).bootstrap(peerUrls, SERVER_LEASES, replaced, now);
+    Records.write(file(), new PendingNotice(revision));
   }
 
   /**
@@ -65,7 +66,7 @@ public record RestoredCluster(Path dataDirectory) {
    * webhook that is down must not prevent a start.
    */
   public AutoCloseable announce(ApiServer server) throws IOException {
-    var due = Records.read(file(), Unannounced.class);
+    var due = Records.read(file(), PendingNotice.class);
     return due.isEmpty() ? () -> { } : Workers.SYSTEM.named("restore-notice").backoff(BACKOFF)
         .start(() -> publish(new RestoreNotice(server.client(User.SERVER)), due.get().revision()))::cancel;
   }

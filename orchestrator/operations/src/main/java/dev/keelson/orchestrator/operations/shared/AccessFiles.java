@@ -57,11 +57,11 @@ public final class AccessFiles {
   List<String> compare() throws IOException {
     var names = servers.get();
     var current = names.size() < 2 ? List.<String>of() : differences(names);
-    var lasting = current.stream().filter(previous::contains).toList();
-    var fresh = lasting.stream().filter(warning -> !reported.contains(warning)).toList();
+    var persistent = current.stream().filter(previous::contains).toList();
+    var unreported = persistent.stream().filter(warning -> !reported.contains(warning)).toList();
     previous = current;
-    reported = lasting;
-    return fresh;
+    reported = persistent;
+    return unreported;
   }
 
   private List<String> differences(List<String> names) throws IOException {

@@ -31,7 +31,7 @@ public record KeyCheck(Path certDir, KeyFlags flags, Path memberDirectory, boole
   private static final String AUTHENTICATION = "/registry/configmaps/kube-system/extension-apiserver-authentication";
 
   /** Compares with the keys of this member's last start. Must precede the creation of missing keys. */
-  public void beforeStart() throws IOException {
+  public void verifyBeforeStart() throws IOException {
     var known = remembered();
     if (known.isPresent() && !replaces) {
       require(own(), usesPeerKeys ? known.get() : known.get().withoutPeers());
@@ -39,7 +39,7 @@ public record KeyCheck(Path certDir, KeyFlags flags, Path memberDirectory, boole
   }
 
   /** Compares with the cluster's keys, and records this server's: they may include new ones during a rotation. */
-  public void againstStore(ObjectStore store) throws IOException {
+  public void verifyAgainstStore(ObjectStore store) throws IOException {
     var own = own().withoutPeers();
     var _ = record(store).update(recorded -> {
       var cluster = recorded.or(() -> published(store)).orElse(own);
@@ -52,11 +52,11 @@ public record KeyCheck(Path certDir, KeyFlags flags, Path memberDirectory, boole
     });
   }
 
-  /** Keeps the fingerprints for {@link #beforeStart}. */
+  /** Keeps the fingerprints for {@link #verifyBeforeStart}. */
   public void remember() throws IOException {
     var own = own();
     if (!remembered().equals(Optional.of(own))) {
-      Records.write(copy(), own);
+      Records.write(savedFile(), own);
     }
   }
 
@@ -83,10 +83,11 @@ public record KeyCheck(Path certDir, KeyFlags flags, Path memberDirectory, boole
 
   /** A damaged copy counts as none, because the store has the fingerprints too. */
   private Optional<KeyFingerprints> remembered() throws IOException {
-    return Files.exists(copy()) ? Records.decode(TextFile.bytes(copy()), KeyFingerprints.class) : Optional.empty();
+    return Files.exists(savedFile()) ? Records.decode(TextFile.bytes(savedFile()), KeyFingerprints.class)
+        : Optional.empty();
   }
 
-  private Path copy() {
+  private Path savedFile() {
     return memberDirectory.resolve("key-fingerprints.json");
   }
 

@@ -104,7 +104,10 @@ public final class KeyHandover {
     var _ = install(published.read());
   }
 
-  /** Makes a change for the whole cluster. When it returns, this server uses it; {@link #behind} names the others. */
+  /**
+   * Makes a change for the whole cluster. When it returns, this server uses it; {@link #laggingServers} names the
+   * others.
+   */
   public synchronized void publish(Change change) throws IOException {
     try {
       var _ = published.updateIf(current -> successor(current, change));
@@ -115,7 +118,7 @@ public final class KeyHandover {
   }
 
   /** The servers that do not use the last change yet. */
-  public List<Server> behind() {
+  public List<Server> laggingServers() {
     long last = published.read().map(Published::generation).orElse(0L);
     var generations = reached.read().map(Reached::generations).orElse(Map.of());
     return servers.get().stream()
@@ -125,7 +128,7 @@ public final class KeyHandover {
   /** Drops changes that were made for keys that the operator has replaced since. */
   public synchronized void discardForeign() throws IOException {
     var current = published.read();
-    if (current.isPresent() && open(current, SharedKeyFiles.read(certDir)).isEmpty()) {
+    if (current.isPresent() && decrypt(current, SharedKeyFiles.read(certDir)).isEmpty()) {
       var _ = published.update(last -> new Published(last.orElseThrow().generation() + 1, List.of()));
     }
   }
@@ -133,7 +136,7 @@ public final class KeyHandover {
   private Optional<Published> successor(Optional<Published> current, Change change) {
     try {
       if (!install(current)) {
-        throw foreign();
+        throw wrongCaError();
       }
       var files = SharedKeyFiles.read(certDir);
       if (!files.containsKey("ca.key")) {
@@ -146,7 +149,7 @@ public final class KeyHandover {
       }
       // The files are ahead of the store after the store alone was restored.
       long next = Math.max(generation(files), current.map(Published::generation).orElse(0L)) + 1;
-      var versions = new HashMap<>(open(current, files).map(Changes::files).orElse(Map.of()));
+      var versions = new HashMap<>(decrypt(current, files).map(Changes::files).orElse(Map.of()));
       texts.forEach((name, text) -> versions.put(name, new Version(next, text)));
       files.putAll(texts);
       return Optional.of(
@@ -163,7 +166,7 @@ public final class KeyHandover {
       return;
     }
     if (!install(current)) {
-      throw foreign();
+      throw wrongCaError();
     }
     long generation = current.get().generation();
     if (generation != inUse) {
@@ -191,7 +194,7 @@ public final class KeyHandover {
     if (current.get().generation() <= own) {
       return true;
     }
-    var changes = open(current, files);
+    var changes = decrypt(current, files);
     if (changes.isPresent()) {
       var texts = new HashMap<String, String>();
       changes.get().files().entrySet().stream().filter(file -> file.getValue().generation() > own)
@@ -203,7 +206,7 @@ public final class KeyHandover {
     return changes.isPresent();
   }
 
-  private static Optional<Changes> open(Optional<Published> current, Map<String, String> files) throws IOException {
+  private static Optional<Changes> decrypt(Optional<Published> current, Map<String, String> files) throws IOException {
     var sealed = current.map(Published::sealed).orElse(List.of());
     return sealed.isEmpty() ? Optional.of(new Changes(Map.of()))
         : ClusterSeal.of(files, PURPOSE).open(sealed).flatMap(json -> Records.decode(json, Changes.class));
@@ -217,7 +220,7 @@ public final class KeyHandover {
     return Long.parseLong(text);
   }
 
-  private IOException foreign() {
+  private IOException wrongCaError() {
     return new IOException("the cluster's new keys are encrypted with another CA key than the one in " + certDir
         + ": copy ca.* from another server, or start this one once with --replace-cluster-keys");
   }

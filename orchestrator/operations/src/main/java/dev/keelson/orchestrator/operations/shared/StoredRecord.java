@@ -22,7 +22,7 @@ public final class StoredRecord<T> {
   public static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30));
 
   private static final Logger LOG = LoggerFactory.getLogger(StoredRecord.class);
-  private static final Duration WAIT = Duration.ofHours(1);
+  private static final Duration WATCH_TIMEOUT = Duration.ofHours(1);
 
   private final ObjectStore store;
   private final String key;
@@ -76,14 +76,14 @@ public final class StoredRecord<T> {
   private Next reactAndAwaitChange(Reaction reaction) throws IOException, InterruptedException {
     try (var watch = store.watch(key, store.currentRevision() + 1)) {
       reaction.run();
-      while (watch.next(WAIT).filter(change -> !(change instanceof StoreChange.Progress)).isEmpty()) { }
+      while (watch.next(WATCH_TIMEOUT).filter(change -> !(change instanceof StoreChange.Progress)).isEmpty()) { }
     }
     return Next.after(BACKOFF.first());
   }
 
   private boolean write(Optional<Stored> old, byte[] value) {
     return old.isEmpty() ? store.create(key, value).isPresent()
-        : store.replace(key, value, old.get().revision()) instanceof Swap.Made;
+        : store.replace(key, value, old.get().revision()) instanceof Swap.Succeeded;
   }
 
   private T decode(Stored stored) {

@@ -7,12 +7,12 @@ import java.util.Set;
 
 /**
  * Disconnects clients while this server is short of disk space, and records events about all members' shortages. The
- * member calls it back; {@code aside} belongs to the replica's loop.
+ * member calls it back; {@code suspended} belongs to the replica's loop.
  */
 public final class DiskShortage {
   private final LocalMembers members;
   private final ServerEvents events;
-  private Set<Long> aside = Set.of(); // the members that have stopped serving because their disks are full
+  private Set<Long> suspended = Set.of(); // the members that have stopped serving because their disks are full
 
   private DiskShortage(LocalMembers members, ServerEvents events) {
     this.members = members;
@@ -20,8 +20,8 @@ public final class DiskShortage {
   }
 
   public static void watch(ApiServer server, LocalMembers members, String ownName, ServerEvents events) {
-    server.suspension().when(members::isAside);
-    members.onAside(new DiskShortage(members, events)::othersChanged);
+    server.suspension().suspendWhile(members::isAside);
+    members.onSteppedAside(new DiskShortage(members, events)::othersChanged);
     members.onOwnDisk((change, freeBytes) -> {
       var free = "; its disk has " + (freeBytes >> 20) + " MiB free";
       switch (change) {
@@ -35,8 +35,8 @@ public final class DiskShortage {
 
   /** Records an event for each newly suspended member, which cannot write one itself. Runs on the leader. */
   private void othersChanged(Set<Long> now) {
-    var added = now.stream().filter(id -> !aside.contains(id)).toList();
-    aside = now;
+    var added = now.stream().filter(id -> !suspended.contains(id)).toList();
+    suspended = now;
     if (!added.isEmpty()) {
       var _ = members.listLocally().thenAccept(all -> all.stream().filter(member -> added.contains(member.id()))
           .forEach(member -> events.record(member.name(), EventType.WARNING, "SteppedAside",

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Reports the servers' {@code --failover} mode and recent failover events. Neither affects the health. */
-public final class FailoverFindings implements Topic {
+public final class FailoverFindings implements StatusSection {
   /** The field's name, both in a server's report and in the status document. */
   static final String FIELD = "failover";
   private static final String MIXED = "mixed";

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Reports the files in the servers' manifests directories. A failing file does not make the cluster degraded. */
-final class ManifestFindings implements Topic {
+final class ManifestFindings implements StatusSection {
   private static final int LINES_MAX = 12;
 
   /** The state of a file. Identical states from several servers are merged into one line. */

@@ -31,7 +31,8 @@ public final class MemberFindings {
     var id = members.stream().map(ClusterMember::report).filter(each -> !each.path("leader").asText().isEmpty())
         .max(Comparator.comparingLong(each -> each.path("term").asLong())).orElse(own).path("leader").asText();
     this.leader = members.stream()
-        .filter(member -> (view.hasQuorum() || view.isSlow() || isOwnAside()) && member.id().equals(id)).findFirst();
+        .filter(member -> (view.hasQuorum() || view.isSlow() || isSelfDiskFull()) && member.id().equals(id))
+        .findFirst();
   }
 
   public static void add(Report report, ServerView view) {
@@ -41,8 +42,8 @@ public final class MemberFindings {
   private void add() {
     report.document().put("server", view.url());
     leader.ifPresent(member -> report.document().put("leader", member.name()));
-    if (isOwnAside()) {
-      degraded("This server has no current data; ask another one for the state of the cluster.");
+    if (isSelfDiskFull()) {
+      reportDegraded("This server has no current data; ask another one for the state of the cluster.");
     } else if (view.isSlow()) {
       report.problem(Health.UNKNOWN, "The cluster has a leader, but a read timed out; if this lasts, check the servers'"
           + " load, disks and network.");
@@ -54,7 +55,7 @@ public final class MemberFindings {
           + " voting members respond and " + needed + " are needed; "
           + (running < needed ? "start the others." : "check their network, disks and logs."));
     }
-    members.forEach(this::member);
+    members.forEach(this::addMember);
     WitnessFindings.add(report, members, leader);
     for (var alarm : own.path("alarms")) {
       var id = alarm.path("member").asText();
@@ -71,7 +72,7 @@ public final class MemberFindings {
     }
   }
 
-  private void member(ClusterMember member) {
+  private void addMember(ClusterMember member) {
     var name = member.name();
     var row = report.list("members").addObject().put("name", name).put("id", member.id())
         .put("role", member.isLearner() ? "learner" : leader.equals(Optional.of(member)) ? "leader"
@@ -86,20 +87,20 @@ public final class MemberFindings {
     row.put("healthy", state.equals("healthy")).put("state", state);
     long offset = member.entry().path("clockOffsetSeconds").asLong();
     if (Math.abs(offset) > CLOCK_OFFSET_MAX_SECONDS) {
-      degraded("The clock of " + name + " is " + Math.abs(offset) + " s " + (offset > 0 ? "ahead of" : "behind")
+      reportDegraded("The clock of " + name + " is " + Math.abs(offset) + " s " + (offset > 0 ? "ahead of" : "behind")
           + " that of " + view.url() + "; run \"timedatectl set-ntp true\" on both.");
     }
     if (facts.path("dbSizeInUseBytes").asLong() / (double) Math.max(1, facts.path("quotaBytes").asLong())
         > QUOTA_PERCENT_MAX / 100.0) {
-      degraded("Member " + name + " has used over " + QUOTA_PERCENT_MAX + " % of its quota; delete data, or raise"
+      reportDegraded("Member " + name + " has used over " + QUOTA_PERCENT_MAX + " % of its quota; delete data, or raise"
           + " --quota-backend-bytes.");
     }
     for (var certificate : facts.path("certificates")) {
       if (certificate.has("expires")) {
-        report.certificate(name, certificate.path("name").asText(),
+        report.addCertificate(name, certificate.path("name").asText(),
             Instant.parse(certificate.path("expires").asText()));
       } else {
-        degraded("Server " + name + " cannot read a certificate: " + certificate.path("error").asText() + ".");
+        reportDegraded("Server " + name + " cannot read a certificate: " + certificate.path("error").asText() + ".");
       }
     }
   }
@@ -117,26 +118,26 @@ public final class MemberFindings {
   private String state(ClusterMember member, ObjectNode row) {
     var subject = "Member " + member.name() + " (" + member.address() + ") ";
     if (!member.responds()) {
-      degraded(subject + "does not respond: " + member.entry().path("error").asText() + "; start it"
+      reportDegraded(subject + "does not respond: " + member.entry().path("error").asText() + "; start it"
           + (view.hasQuorum() ? ", or run \"keelson remove " + member.name() + "\"." : "."));
       return "unreachable";
     }
     if (member.report().path("steppedAside").asBoolean()) {
-      degraded(subject + "has stepped aside, because its disk is nearly full; it returns when 256 MiB are free.");
+      reportDegraded(subject + "has stepped aside, because its disk is nearly full; it returns when 256 MiB are free.");
       return "disk full";
     }
-    if (!view.hasQuorum() && !view.isSlow() && !isOwnAside()) {
+    if (!view.hasQuorum() && !view.isSlow() && !isSelfDiskFull()) {
       return "no quorum";
     }
     if (member.report().isEmpty()) {
       return "healthy"; // an earlier release, which reports nothing
     }
     if (row.path("lag").asLong() > LAG_MAX) {
-      degraded(subject + "is " + row.path("lag").asLong() + " entries behind; check its disk and network.");
+      reportDegraded(subject + "is " + row.path("lag").asLong() + " entries behind; check its disk and network.");
       return "lagging";
     }
     if (!member.report().has("version")) {
-      degraded(subject + (member.isWitness() ? "is starting" : "does not serve the Kubernetes API yet")
+      reportDegraded(subject + (member.isWitness() ? "is starting" : "does not serve the Kubernetes API yet")
           + "; if this lasts, see its log.");
       return "starting";
     }
@@ -144,11 +145,11 @@ public final class MemberFindings {
   }
 
   /** Whether this member has stopped serving for lack of disk space, which implies that the others have a quorum. */
-  private boolean isOwnAside() {
+  private boolean isSelfDiskFull() {
     return own.path("steppedAside").asBoolean();
   }
 
-  private void degraded(String sentence) {
+  private void reportDegraded(String sentence) {
     report.problem(Health.DEGRADED, sentence);
   }
 }

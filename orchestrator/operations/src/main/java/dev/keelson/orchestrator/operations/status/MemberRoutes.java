@@ -8,7 +8,7 @@ import dev.keelson.base.Causes;
 import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.operations.shared.Witnesses;
-import dev.keelson.orchestrator.registry.StoredPresence;
+import dev.keelson.orchestrator.registry.StoredServerRegistry;
 import dev.keelson.orchestrator.server.page.ProgramRoutes;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.storage.local.LocalStore;
@@ -32,19 +32,19 @@ public final class MemberRoutes {
   /** The path prefix for withdrawing a removed server's address, which otherwise stays an endpoint until it expires. */
   public static final String ADDRESSES = "/keelson/v1/server-addresses/";
   /** Longer than an election takes, and short enough for an interactive command. */
-  private static final Duration RESPONSE_MAX = Duration.ofSeconds(3);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
 
   private final RunningMember member;
   private final ServerFacts facts;
   private final Witnesses witnesses;
-  private final Probe<Boolean> quorum;
-  private final Map<Long, Probe<ObjectNode>> probes = new ConcurrentHashMap<>();
+  private final CachedQuery<Boolean> quorum;
+  private final Map<Long, CachedQuery<ObjectNode>> probes = new ConcurrentHashMap<>();
 
   private MemberRoutes(RunningMember member, ServerFacts facts) {
     this.member = member;
     this.facts = facts;
     this.witnesses = new Witnesses(new LocalStore(member.kv(), facts.clock()));
-    this.quorum = new Probe<>(facts.clock());
+    this.quorum = new CachedQuery<>(facts.clock());
   }
 
   /** Close the result when the server stops. */
@@ -57,7 +57,7 @@ public final class MemberRoutes {
   }
 
   private ObjectNode status() {
-    return status(confirm(), member.members().listLocally().join().stream().map(this::query).toList());
+    return status(confirmQuorum(), member.members().listLocally().join().stream().map(this::query).toList());
   }
 
   private ObjectNode status(CompletableFuture<Boolean> confirmed, List<CompletableFuture<ObjectNode>> entries) {
@@ -71,8 +71,8 @@ public final class MemberRoutes {
   private ObjectNode findings() {
     var members = member.members().listLocally().join();
     probes.keySet().retainAll(members.stream().map(LocalMember::id).toList());
-    var view = new ServerView(facts.url(), status(quorum.read(this::confirm), members.stream()
-        .map(each -> probes.computeIfAbsent(each.id(), _ -> new Probe<>(facts.clock())).read(() -> query(each)))
+    var view = new ServerView(facts.url(), status(quorum.read(this::confirmQuorum), members.stream()
+        .map(each -> probes.computeIfAbsent(each.id(), _ -> new CachedQuery<>(facts.clock())).read(() -> query(each)))
         .toList()));
     var report = new Report(facts.clock().instant());
     MemberFindings.add(report, view);
@@ -82,9 +82,9 @@ public final class MemberRoutes {
     return report.document().put("self", view.self()).put("quorum", view.hasQuorum()).without("nodes");
   }
 
-  private CompletableFuture<Boolean> confirm() {
+  private CompletableFuture<Boolean> confirmQuorum() {
     return member.members().list().thenApply(_ -> true).exceptionally(_ -> false)
-        .completeOnTimeout(false, RESPONSE_MAX.toMillis(), TimeUnit.MILLISECONDS);
+        .completeOnTimeout(false, RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private CompletableFuture<ObjectNode> query(LocalMember other) {
@@ -97,14 +97,14 @@ public final class MemberRoutes {
     other.peerUrls().forEach(entry.putArray("peerURLs")::add);
     try {
       var report = other.id() == member.members().selfId()
-          ? member.reports().own() : member.reports().of(other, RESPONSE_MAX);
+          ? member.reports().ownReport() : member.reports().fetchReport(other, RESPONSE_TIMEOUT);
       entry.set("report", report);
       if (report.has("time")) {
         entry.put("clockOffsetSeconds",
             Duration.between(facts.clock().instant(), Instant.parse(report.path("time").asText())).toMillis() / 1_000);
       }
-    } catch (IOException silent) {
-      entry.put("error", Causes.ofConnection(silent));
+    } catch (IOException unreachable) {
+      entry.put("error", Causes.describeConnectionError(unreachable));
     }
     return entry;
   }
@@ -128,7 +128,7 @@ public final class MemberRoutes {
         member.members().remove(id).join();
       }
     } catch (CompletionException failed) {
-      throw Refusals.unavailable(Causes.ofConnection(failed).replaceFirst("^[A-Z_]+: ", ""));
+      throw Refusals.unavailable(Causes.describeConnectionError(failed).replaceFirst("^[A-Z_]+: ", ""));
     }
     reply(call, JsonNodeFactory.instance.objectNode());
   }
@@ -138,7 +138,7 @@ public final class MemberRoutes {
     if (IpSyntax.parse(address).isEmpty()) {
       throw Refusals.badRequest("\"" + address + "\" is not an IP address");
     }
-    new StoredPresence(new LocalStore(member.kv(), facts.clock())).withdraw(address);
+    new StoredServerRegistry(new LocalStore(member.kv(), facts.clock())).withdraw(address);
     reply(call, JsonNodeFactory.instance.objectNode());
   }
 

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 
 /** Reports servers with a damaged store, which is a problem, and servers that still keep data from a repair. */
-final class RepairFindings implements Topic {
+final class RepairFindings implements StatusSection {
   @Override
   public void check(Report report, ServerView view) {
     for (var member : view.members()) {

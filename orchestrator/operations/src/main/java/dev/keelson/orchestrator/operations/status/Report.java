@@ -64,7 +64,7 @@ public final class Report {
     }
   }
 
-  public void certificate(String owner, String name, Instant expires) {
+  public void addCertificate(String owner, String name, Instant expires) {
     var left = Duration.between(now, expires);
     list("certificates").addObject().put("owner", owner).put("name", name).put("expires", expires.toString())
         .put("daysLeft", left.toDays());
@@ -75,9 +75,9 @@ public final class Report {
     }
   }
 
-  public void nodes(Iterable<Node> nodes) {
+  public void addNodes(Iterable<Node> nodes) {
     var notReady = new ArrayList<String>();
-    var strained = new ArrayList<String>();
+    var underPressure = new ArrayList<String>();
     var withoutNetwork = new ArrayList<String>();
     var fenced = new ArrayList<String>();
     for (var node : nodes) {
@@ -109,9 +109,9 @@ public final class Report {
       } else if (!ready) {
         (ClusterNetwork.awaitsPlugin(node) ? withoutNetwork : notReady).add(name);
       } else if (!pressures.isEmpty()) {
-        strained.add(name);
+        underPressure.add(name);
       }
-      Machines.stall(node).ifPresent(cause ->
+      Machines.selfTestFailure(node).ifPresent(cause ->
           problem(Health.DEGRADED, "Node " + name + " has stalled: " + cause + "; check that machine."));
     }
     if (!notReady.isEmpty()) {
@@ -125,8 +125,8 @@ public final class Report {
       problem(Health.DEGRADED, subject(withoutNetwork) + " waiting for a pod network; the cluster has"
           + " --pod-network=none, so install one, such as Flannel.");
     }
-    if (!strained.isEmpty()) {
-      problem(Health.DEGRADED, subject(strained) + " short of memory, disk or process ids.");
+    if (!underPressure.isEmpty()) {
+      problem(Health.DEGRADED, subject(underPressure) + " short of memory, disk or process ids.");
     }
     var all = StreamSupport.stream(nodes.spliterator(), false).toList();
     checkNat(all);
@@ -145,13 +145,13 @@ public final class Report {
         .flatMap(each -> each.getValue().stream().filter(to -> !isolated.contains(to))
             .map(to -> "from " + each.getKey() + " to " + to)).toList();
     if (!paths.isEmpty()) {
-      problem(Health.DEGRADED, "The pod network does not work " + named(paths) + remedy);
+      problem(Health.DEGRADED, "The pod network does not work " + joinNames(paths) + remedy);
     }
   }
 
   private void checkNat(List<Node> nodes) {
     var cut = nodes.stream().filter(NodeIps::isBehindNat)
-        .filter(node -> nodes.stream().anyMatch(other -> ClusterNetwork.isCutByNat(node, other))).map(Node::name)
+        .filter(node -> nodes.stream().anyMatch(other -> ClusterNetwork.isSeparatedByNat(node, other))).map(Node::name)
         .toList();
     if (!cut.isEmpty()) {
       problem(Health.DEGRADED, subject(cut) + " behind NAT, which this pod network cannot cross; give the servers"
@@ -160,10 +160,10 @@ public final class Report {
   }
 
   private static String subject(List<String> names) {
-    return names.size() == 1 ? "Node " + names.getFirst() + " is" : "Nodes " + named(names) + " are";
+    return names.size() == 1 ? "Node " + names.getFirst() + " is" : "Nodes " + joinNames(names) + " are";
   }
 
-  private static String named(List<String> names) {
+  private static String joinNames(List<String> names) {
     return String.join(", ", names.subList(0, Math.min(names.size(), NAMED_MAX)))
         + (names.size() > NAMED_MAX ? " and " + (names.size() - NAMED_MAX) + " more" : "");
   }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 
 /** Reports an unfinished {@code keelson upgrade}. It is not a problem: a cluster works with mixed releases. */
-public final class UpgradeFindings implements Topic {
+public final class UpgradeFindings implements StatusSection {
   public static void add(Report report, String phase, String version, String summary) {
     report.document().putObject("upgrade").put("phase", phase).put("version", version).put("summary", summary);
   }

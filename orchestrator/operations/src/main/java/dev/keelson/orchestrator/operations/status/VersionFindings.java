@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reports the releases of servers and agents, and the data format. Mixed releases are not a problem. */
-public final class VersionFindings implements Topic {
+public final class VersionFindings implements StatusSection {
   /** The label for releases that do not report their version. */
   public static final String EARLIER = "an earlier release";
   private static final Pattern AGENT = Pattern.compile(".*\\+keelson\\.(.+)");

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
-import dev.keelson.orchestrator.volume.data.Audit;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
+import dev.keelson.orchestrator.volume.data.RepositoryHealth;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Reports the local volumes and the age of their backups. Backups are optional, so lacking one is no problem. */
-public final class VolumeFindings implements Topic {
+public final class VolumeFindings implements StatusSection {
   private static final int LINES_MAX = 5;
 
   /**
@@ -30,7 +30,7 @@ public final class VolumeFindings implements Topic {
    * @param isInUse whether the claim exists, and the repository has its newest snapshot or is used by a schedule. Other
    *     findings must not degrade the cluster, because no later backup would clear them.
    */
-  private record Finding(BackupRecord backups, String base, Audit audit, boolean hasClaim, boolean isInUse) {
+  private record Finding(BackupRecord backups, String base, RepositoryHealth audit, boolean hasClaim, boolean isInUse) {
     String claim() {
       return "the " + (hasClaim ? "" : "deleted ") + "claim " + backups.namespace() + "/" + backups.claim();
     }
@@ -144,6 +144,6 @@ public final class VolumeFindings implements Topic {
 
   private static String line(JsonNode volume) {
     return "\n  " + volume.path("claim").asText() + ": " + (volume.has("ageSeconds")
-        ? "backed up " + BackupFindings.time(volume.path("ageSeconds").asLong()) + " ago" : "no backup");
+        ? "backed up " + BackupFindings.formatDuration(volume.path("ageSeconds").asLong()) + " ago" : "no backup");
   }
 }

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.operations.upgrade;
 
-import dev.keelson.orchestrator.upgrade.Facts;
+import dev.keelson.orchestrator.upgrade.MachineReport;
 import java.util.Optional;
 
 /**
@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param facts empty unless it has responded, which an unhealthy machine may do too
  * @param cause why it is off
  */
-record Observation(Machine machine, Presence presence, String version, Optional<Facts> facts, String cause) {
+record Observation(Machine machine, Presence presence, String version, Optional<MachineReport> facts, String cause) {
   enum Presence {
     HEALTHY,
     /** It does not respond, or is unhealthy. */
@@ -19,11 +19,11 @@ record Observation(Machine machine, Presence presence, String version, Optional<
     REMOVED
   }
 
-  static Observation of(Machine machine, Facts facts) {
+  static Observation of(Machine machine, MachineReport facts) {
     return new Observation(machine, Presence.HEALTHY, facts.version(), Optional.of(facts), "");
   }
 
-  static Observation without(Machine machine, Presence presence, String version) {
+  static Observation withoutFacts(Machine machine, Presence presence, String version) {
     return new Observation(machine, presence, version, Optional.empty(), "");
   }
 
@@ -36,11 +36,11 @@ record Observation(Machine machine, Presence presence, String version, Optional<
   }
 
   /** Returns the facts if the machine is healthy and accepts orders. */
-  Optional<Facts> willing() {
+  Optional<MachineReport> factsIfUpgradable() {
     return facts.filter(known -> presence == Presence.HEALTHY && !known.switchedOff() && known.obstacle().isEmpty());
   }
 
   boolean isInstalling() {
-    return facts.filter(known -> known.state() == Facts.State.INSTALLING).isPresent();
+    return facts.filter(known -> known.state() == MachineReport.State.INSTALLING).isPresent();
   }
 }

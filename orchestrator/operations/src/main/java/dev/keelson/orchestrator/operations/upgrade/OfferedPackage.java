@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.operations.upgrade;
 
 import dev.keelson.orchestrator.client.files.SharedFile;
-import dev.keelson.orchestrator.upgrade.Facts;
+import dev.keelson.orchestrator.upgrade.MachineReport;
 import dev.keelson.orchestrator.upgrade.PackageKind;
 
 /** A package that the administrator has given to the command. {@code name} is its file name. */
@@ -13,7 +13,7 @@ public record OfferedPackage(String name, String version, String arch, PackageKi
         : "tar xzf " + path + " && sudo keelson_" + version + "_" + arch + "/install.sh";
   }
 
-  boolean fits(Facts facts) {
+  boolean fits(MachineReport facts) {
     return arch.equals(facts.arch()) && kind == facts.kind();
   }
 }

@@ -13,7 +13,7 @@ import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.operations.status.ServerEvents;
 import dev.keelson.orchestrator.operations.volume.OwnApi;
-import dev.keelson.orchestrator.operations.witness.ServerDirectory;
+import dev.keelson.orchestrator.operations.witness.ApiUrlFile;
 import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.storage.local.LocalStore;
 import dev.keelson.orchestrator.upgrade.LocalUpgrades;
@@ -46,32 +46,32 @@ public final class ServerUpgrades {
     this.self = Long.toHexString(member.members().selfId());
   }
 
-  public void startOnServer(ApiServer server, Closer closing) {
+  public void startOnServer(ApiServer server, Closer closer) {
     var local = server.transport(User.SERVER);
-    takeOrders(new FileClient(local)::download, closing);
-    var survey = new Survey(new RestClient(closing.add(new OwnApi(local, kubeconfig))), new PeerRequests(settings),
-        self, SystemTime.CLOCK);
+    serveOrders(new FileClient(local)::download, closer);
+    var poller = new MachinePoller(new RestClient(closer.add(new OwnApi(local, kubeconfig))),
+        new PeerRequests(settings), self, SystemTime.CLOCK);
     var name = settings.member().name();
-    var events = new UpgradeEvents(closing.add(ServerEvents.start(server, name, SystemTime.CLOCK)), name);
+    var events = new UpgradeEvents(closer.add(ServerEvents.start(server, name, SystemTime.CLOCK)), name);
     new UpgradeRoutes(stored, request -> {
-      var members = survey.members();
-      return new UpgradePlanner(members, survey.all(members), stored.read()).plan(request);
+      var members = poller.members();
+      return new UpgradePlanner(members, poller.queryAll(members), stored.read()).plan(request);
     }, server.access(), events).addTo(server.routes());
-    closing.add(UpgradeDriver.start(stored, survey, member.members()::leads, events, Workers.SYSTEM));
+    closer.add(UpgradeDriver.start(stored, poller, member.members()::leads, events, Workers.SYSTEM));
   }
 
-  public void startOnWitness(Closer closing) {
-    takeOrders(this::downloadFromAnyServer, closing);
+  public void startOnWitness(Closer closer) {
+    serveOrders(this::downloadFromAnyServer, closer);
   }
 
   /** Serves the peer endpoint. A request is only a notification: the member reads its order from the store. */
-  private void takeOrders(LocalUpgrades.Fetch fetch, Closer closing) {
-    var machine = closing.add(LocalUpgrades.ofThisProcess());
-    member.reports().serve(Survey.PEER_PATH, page -> {
+  private void serveOrders(LocalUpgrades.Fetch fetch, Closer closer) {
+    var machine = closer.add(LocalUpgrades.ofThisProcess());
+    member.reports().serve(MachinePoller.PEER_PATH, endpoint -> {
       try {
-        if (page.equals(Survey.NOTIFY)) {
+        if (endpoint.equals(MachinePoller.NOTIFY)) {
           stored.read().flatMap(plan -> plan.orderFor(each -> each.member().equals(self)))
-              .ifPresent(order -> machine.follow(order, fetch));
+              .ifPresent(order -> machine.submit(order, fetch));
         }
       } catch (RuntimeException failed) {
         LOG.warn("Failed to read this machine's part of the upgrade; will retry: {}", Causes.of(failed));
@@ -83,7 +83,7 @@ public final class ServerUpgrades {
   private void downloadFromAnyServer(SharedFile file, Path target) throws IOException, InterruptedException {
     var admin = Kubeconfig.read(kubeconfig);
     var failure = new IOException("this witness knows no server yet");
-    for (var url : ServerDirectory.read(settings.member().dataDirectory())) {
+    for (var url : ApiUrlFile.read(settings.member().dataDirectory())) {
       try (var transport = new HttpsTransport(new Kubeconfig(url, admin.tls(), admin.token()), "keelson")) {
         new FileClient(transport).download(file, target);
         return;

@@ -3,8 +3,8 @@ package dev.keelson.orchestrator.operations.upgrade;
 import dev.keelson.orchestrator.operations.status.Report;
 import dev.keelson.orchestrator.operations.status.UpgradeFindings;
 import dev.keelson.orchestrator.operations.upgrade.Step.State;
-import dev.keelson.orchestrator.upgrade.Order;
 import dev.keelson.orchestrator.upgrade.PackageKind;
+import dev.keelson.orchestrator.upgrade.UpgradeOrder;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,17 +36,17 @@ public record Upgrade(String id, String version, List<OfferedPackage> packages, 
     if (cancelled) {
       return Phase.CANCELLED;
     }
-    if (!in(State.FAILED).isEmpty()) {
+    if (!stepsIn(State.FAILED).isEmpty()) {
       return Phase.STOPPED;
     }
     if (steps.stream().anyMatch(step -> step.state().isActive())) {
       return Phase.RUNNING;
     }
-    return in(State.OFF).isEmpty() ? Phase.COMPLETE : Phase.WAITING;
+    return stepsIn(State.OFF).isEmpty() ? Phase.COMPLETE : Phase.WAITING;
   }
 
   /** Whether a machine may still get an order. */
-  public boolean continues() {
+  public boolean isInProgress() {
     return phase() == Phase.RUNNING || phase() == Phase.WAITING;
   }
 
@@ -54,7 +54,7 @@ public record Upgrade(String id, String version, List<OfferedPackage> packages, 
     return packages.isEmpty();
   }
 
-  public List<Step> in(State state) {
+  public List<Step> stepsIn(State state) {
     return steps.stream().filter(step -> step.state() == state).toList();
   }
 
@@ -69,15 +69,15 @@ public record Upgrade(String id, String version, List<OfferedPackage> packages, 
 
   /** Such as {@code stopped at a: ...}; empty unless a machine has failed. */
   public Optional<String> failure() {
-    return in(State.FAILED).stream().findFirst()
+    return stepsIn(State.FAILED).stream().findFirst()
         .map(step -> "stopped at " + step.machine().name() + ": " + step.note());
   }
 
   /** Adds it to {@code keelson status}, unless it is complete or cancelled. */
   public void addTo(Report report) {
-    if (continues() || phase() == Phase.STOPPED) {
-      var count = ": " + in(State.DONE).size() + " of " + steps.size() + " machines done"
-          + (in(State.OFF).isEmpty() ? "" : ", " + in(State.OFF).size() + " off")
+    if (isInProgress() || phase() == Phase.STOPPED) {
+      var count = ": " + stepsIn(State.DONE).size() + " of " + steps.size() + " machines done"
+          + (stepsIn(State.OFF).isEmpty() ? "" : ", " + stepsIn(State.OFF).size() + " off")
           + (waitingFor.isEmpty() ? "" : "; " + waitingFor);
       UpgradeFindings.add(report, phase().name().toLowerCase(Locale.ROOT), version,
           (rollback() ? "back to " : "to ") + version + failure().map(why -> " " + why).orElse(count));
@@ -85,15 +85,15 @@ public record Upgrade(String id, String version, List<OfferedPackage> packages, 
   }
 
   /** Returns the machine's current order; empty if it has nothing to do now. */
-  Optional<Order> orderFor(Predicate<Machine> machine) {
-    return steps.stream().filter(step -> machine.test(step.machine()) && step.state().isActive() && continues())
+  Optional<UpgradeOrder> orderFor(Predicate<Machine> machine) {
+    return steps.stream().filter(step -> machine.test(step.machine()) && step.state().isActive() && isInProgress())
         .findFirst().map(step -> {
           boolean install = step.state() == State.INSTALLING;
           if (rollback()) {
-            return new Order(id, version, "", 0, PackageKind.NONE, true, install);
+            return new UpgradeOrder(id, version, "", 0, PackageKind.NONE, true, install);
           }
           var offered = packageOf(step).orElseThrow();
-          return new Order(id, version, step.sha256(), offered.file().size(), offered.kind(), false, install);
+          return new UpgradeOrder(id, version, step.sha256(), offered.file().size(), offered.kind(), false, install);
         });
   }
 

@@ -25,12 +25,12 @@ import org.slf4j.LoggerFactory;
  */
 final class UpgradeDriver {
   private static final Logger LOG = LoggerFactory.getLogger(UpgradeDriver.class);
-  private static final Duration WHILE_RUNNING = Duration.ofSeconds(2);
-  private static final Duration WHILE_WAITING = Duration.ofSeconds(10);
+  private static final Duration RUNNING_PERIOD = Duration.ofSeconds(2);
+  private static final Duration WAITING_PERIOD = Duration.ofSeconds(10);
   private static final String FILE_PREFIX = "package/";
 
   private final StoredUpgrade stored;
-  private final Survey survey;
+  private final MachinePoller poller;
   private final BooleanSupplier leads;
   private final UpgradeEvents events;
   private final Time clock;
@@ -42,24 +42,24 @@ final class UpgradeDriver {
   /** When the plan last changed. Kept in memory, so that time without a leader does not count against a machine. */
   private long unchangedSince;
 
-  private UpgradeDriver(StoredUpgrade stored, Survey survey, BooleanSupplier leads, UpgradeEvents events,
+  private UpgradeDriver(StoredUpgrade stored, MachinePoller poller, BooleanSupplier leads, UpgradeEvents events,
       Workers workers) {
     this.stored = stored;
-    this.survey = survey;
+    this.poller = poller;
     this.leads = leads;
     this.events = events;
     this.clock = workers.clock();
-    this.worker = workers.named("upgrade").backoff(StoredRecord.BACKOFF).onFailure(this::failed).build(this::step);
+    this.worker = workers.named("upgrade").backoff(StoredRecord.BACKOFF).onFailure(this::onFailure).build(this::step);
   }
 
-  static AutoCloseable start(StoredUpgrade stored, Survey survey, BooleanSupplier leads, UpgradeEvents events,
+  static AutoCloseable start(StoredUpgrade stored, MachinePoller poller, BooleanSupplier leads, UpgradeEvents events,
       Workers workers) {
-    var driver = new UpgradeDriver(stored, survey, leads, events, workers);
-    var parts = new Closer();
-    parts.add(driver.worker::cancel);
-    parts.add(stored.follow(() -> driver.worker.post(driver::planChanged)));
+    var driver = new UpgradeDriver(stored, poller, leads, events, workers);
+    var closer = new Closer();
+    closer.add(driver.worker::cancel);
+    closer.add(stored.follow(() -> driver.worker.post(driver::planChanged)));
     driver.worker.start();
-    return parts;
+    return closer;
   }
 
   /** Wakes only an idle worker: an active one reads the plan anyway, and its own writes must not shorten pauses. */
@@ -72,7 +72,7 @@ final class UpgradeDriver {
   private Next step() {
     idle = false;
     var plan = stored.read();
-    if (plan.isEmpty() || !plan.get().continues()) {
+    if (plan.isEmpty() || !plan.get().isInProgress()) {
       plan.ifPresent(_ -> syncCatalog());
       idle = true;
       return Next.idle();
@@ -84,20 +84,20 @@ final class UpgradeDriver {
     if (driven.isPresent()) {
       advance(plan.get(), Duration.ofNanos(clock.monotonicNanos() - unchangedSince));
     }
-    return Next.after(plan.get().phase() == Phase.RUNNING ? WHILE_RUNNING : WHILE_WAITING);
+    return Next.after(plan.get().phase() == Phase.RUNNING ? RUNNING_PERIOD : WAITING_PERIOD);
   }
 
-  private void failed(Exception cause) {
+  private void onFailure(Exception cause) {
     driven = Optional.empty();
     LOG.warn("Failed to continue the upgrade; will retry: {}", Causes.of(cause));
   }
 
   private void advance(Upgrade plan, Duration unchanged) {
     syncCatalog();
-    var quorum = new Quorum(NextStep.due(plan).stream().allMatch(step -> step.machine().role() == Role.NODE)
-        ? List.of() : survey.members());
+    var quorum = new Quorum(NextStep.toPoll(plan).stream().allMatch(step -> step.machine().role() == Role.NODE)
+        ? List.of() : poller.members());
     var current = NextStep.afterRepairs(plan, quorum);
-    var next = NextStep.advance(current, survey.poll(NextStep.due(current), quorum), quorum, unchanged);
+    var next = NextStep.advance(current, poller.poll(NextStep.toPoll(current), quorum), quorum, unchanged);
     if (!next.equals(plan) && stored.replace(plan, next)) {
       events.advanced(current, next);
     }
@@ -105,10 +105,10 @@ final class UpgradeDriver {
 
   /** Keeps the packages on the servers while the plan continues. */
   private void syncCatalog() {
-    var catalog = new FileCatalog(survey.client());
+    var catalog = new FileCatalog(poller.client());
     var listed = catalog.read(); // before the plan, so that the files of a newer plan are never removed
     var wanted = new HashMap<String, SharedFile>();
-    stored.read().filter(Upgrade::continues).ifPresent(plan -> plan.packages()
+    stored.read().filter(Upgrade::isInProgress).ifPresent(plan -> plan.packages()
         .forEach(offered -> wanted.put(FILE_PREFIX + plan.id() + "/" + offered.file().sha256(), offered.file())));
     if (!listed.entrySet().containsAll(wanted.entrySet())) {
       catalog.put(wanted);

@@ -23,9 +23,9 @@ record UpgradeEvents(ServerEvents events, String server) {
 
   void advanced(Upgrade before, Upgrade after) {
     var known = Set.copyOf(before.steps());
-    after.in(State.DONE).stream().filter(step -> !known.contains(step)).forEach(step ->
+    after.stepsIn(State.DONE).stream().filter(step -> !known.contains(step)).forEach(step ->
         record(EventType.NORMAL, "MachineUpgraded", step.machine().name() + " runs " + after.version()));
-    after.in(State.MANUAL).stream().filter(step -> !known.contains(step)).forEach(step -> record(EventType.WARNING,
+    after.stepsIn(State.MANUAL).stream().filter(step -> !known.contains(step)).forEach(step -> record(EventType.WARNING,
         "MachineSkipped", "The " + after.title() + " skips " + step.machine().name() + ": " + step.note()));
     after.failure().ifPresent(why -> record(EventType.WARNING, "UpgradeStopped", "The " + after.title() + " " + why));
   }

@@ -6,9 +6,9 @@ import dev.keelson.orchestrator.operations.upgrade.Machine.Role;
 import dev.keelson.orchestrator.operations.upgrade.Observation.Presence;
 import dev.keelson.orchestrator.operations.upgrade.Step.State;
 import dev.keelson.orchestrator.operations.upgrade.Upgrade.Phase;
-import dev.keelson.orchestrator.upgrade.Facts;
-import dev.keelson.orchestrator.upgrade.Order;
+import dev.keelson.orchestrator.upgrade.MachineReport;
 import dev.keelson.orchestrator.upgrade.PackageVersions;
+import dev.keelson.orchestrator.upgrade.UpgradeOrder;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -32,13 +32,14 @@ record UpgradePlanner(List<MemberHealth> members, List<Observation> machines, Op
     var version = request.rollback() ? previousVersion() : versionOf(request.packages());
     var goal = new Upgrade(request.id(), version, request.packages(), List.of(), "", false, formats());
     if (!goal.rollback()) {
-      machines.forEach(seen -> seen.willing().ifPresent(facts -> checkPackage(goal, seen.machine().name(), facts)));
+      machines.forEach(seen -> seen.factsIfUpgradable()
+          .ifPresent(facts -> checkPackage(goal, seen.machine().name(), facts)));
       checkArchitecture(goal.packages());
     }
     var ordered = !goal.rollback() ? machines.stream()
         : machines.stream().sorted(Comparator.comparing(seen -> seen.machine().role() != Role.NODE));
-    var plan = goal.with(ordered.map(seen -> NextStep.assess(goal, seen)).toList(), "");
-    if (plan.continues()) {
+    var plan = goal.with(ordered.map(seen -> NextStep.initialStep(goal, seen)).toList(), "");
+    if (plan.isInProgress()) {
       checkServers(plan);
     }
     return plan;
@@ -73,15 +74,16 @@ record UpgradePlanner(List<MemberHealth> members, List<Observation> machines, Op
         throw new UserError(first.name() + " has version " + first.version() + ", but " + offered.name() + " has "
             + offered.version() + ": give packages of one version");
       }
-      var twin = kinds.put(offered.arch() + offered.kind(), offered);
-      if (twin != null) {
-        throw new UserError(twin.name() + " and " + offered.name() + " are for the same machines: give one of them");
+      var duplicate = kinds.put(offered.arch() + offered.kind(), offered);
+      if (duplicate != null) {
+        throw new UserError(duplicate.name() + " and " + offered.name()
+            + " are for the same machines: give one of them");
       }
     }
     return first.version();
   }
 
-  private static void checkPackage(Upgrade goal, String name, Facts facts) {
+  private static void checkPackage(Upgrade goal, String name, MachineReport facts) {
     int order = PackageVersions.compare(goal.version(), facts.version());
     if (order < 0) {
       throw new UserError("version " + goal.version() + " is older than " + facts.version() + " on " + name
@@ -90,7 +92,7 @@ record UpgradePlanner(List<MemberHealth> members, List<Observation> machines, Op
     if (order > 0) {
       var offered = goal.packages().stream().filter(each -> each.fits(facts)).findFirst().orElseThrow(
           () -> new UserError(NextStep.noPackage(name, facts) + ": add one of that architecture and kind"));
-      long missing = Order.missingMebibytes(offered.file().size(), facts.freeBytes());
+      long missing = UpgradeOrder.missingMebibytes(offered.file().size(), facts.freeBytes());
       if (missing > 0) {
         throw new UserError(name + " has too little disk space for the upgrade: free " + missing + " MiB there");
       }
@@ -108,9 +110,9 @@ record UpgradePlanner(List<MemberHealth> members, List<Observation> machines, Op
 
   /** After a partial upgrade, the machines that it did not reach keep an even older version, which does not count. */
   private String previousVersion() {
-    var all = machines.stream().flatMap(seen -> seen.willing().stream()).toList();
-    var newest = all.stream().map(Facts::version).max(PackageVersions::compare).orElse("");
-    var version = all.stream().filter(facts -> facts.version().equals(newest)).map(Facts::previousVersion)
+    var all = machines.stream().flatMap(seen -> seen.factsIfUpgradable().stream()).toList();
+    var newest = all.stream().map(MachineReport::version).max(PackageVersions::compare).orElse("");
+    var version = all.stream().filter(facts -> facts.version().equals(newest)).map(MachineReport::previousVersion)
         .filter(previous -> previous.matches("[\\w.+~:-]{1,100}") && PackageVersions.compare(previous, newest) < 0)
         .findFirst().orElseThrow(() -> new UserError("there is no previous version to go back to: machines keep one"
             + " only from \"keelson upgrade\" until a rollback; install the earlier package by hand, nodes first"));
@@ -145,7 +147,7 @@ record UpgradePlanner(List<MemberHealth> members, List<Observation> machines, Op
           .map(step -> step.machine().name() + ": " + step.note())
           .collect(Collectors.joining("; ", "no server can take part (", "): upgrade the servers by hand first")));
     }
-    for (var step : plan.in(State.STAGING)) {
+    for (var step : plan.stepsIn(State.STAGING)) {
       new Quorum(members).obstacle(step.machine()).ifPresent(obstacle -> {
         throw new UserError(obstacle);
       });

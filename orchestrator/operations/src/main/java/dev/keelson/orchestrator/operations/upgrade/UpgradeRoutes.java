@@ -12,7 +12,7 @@ import dev.keelson.orchestrator.server.page.ProgramRoutes;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
-import dev.keelson.orchestrator.upgrade.Order;
+import dev.keelson.orchestrator.upgrade.UpgradeOrder;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.User;
 import java.util.Map;
@@ -42,7 +42,7 @@ public final class UpgradeRoutes {
   void addTo(ProgramRoutes routes) {
     routes.add("GET", PATH, call -> reply(call, stored.read().<Object>map(plan -> plan).orElse(Map.of())))
         .add("POST", PATH, this::start).add("POST", CANCEL, this::cancel)
-        .addSelfAuthorizing("GET", Order.PATH, this::order);
+        .addSelfAuthorizing("GET", UpgradeOrder.PATH, this::serveOrder);
   }
 
   /** Decodes the plan from a response, on the client's side. */
@@ -92,7 +92,7 @@ public final class UpgradeRoutes {
     }
   }
 
-  private void order(ApiCall call) {
+  private void serveOrder(ApiCall call) {
     var user = call.user();
     if (!user.isIn(Names.NODES) || !user.name().startsWith(Names.NODE_PREFIX)) {
       throw new Refusal(Reason.FORBIDDEN, "only a node can read its order");

@@ -15,7 +15,7 @@ import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.Inventory;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobState;
-import dev.keelson.orchestrator.volume.data.Loss;
+import dev.keelson.orchestrator.volume.data.LostSnapshots;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -31,12 +31,12 @@ import org.jspecify.annotations.Nullable;
 /** Calls the volume endpoints of agents through the API server's node proxy. Thread-safe; calls block. */
 public record Agents(RestClient client) {
   /** Enough for an agent to restart. Agents cancel a job that is not polled for as long. */
-  static final Duration SILENCE_MAX = Duration.ofMinutes(2);
+  static final Duration AGENT_TIMEOUT = Duration.ofMinutes(2);
 
   /** The backups of other volumes wait, so a job on a hanging mount must not last forever. */
-  static final Duration STALL_MAX = Duration.ofHours(6);
+  static final Duration STALL_TIMEOUT = Duration.ofHours(6);
 
-  private static final Duration SILENCE_POLL = Duration.ofSeconds(1);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
   private static final int TEXT_MAX = 1_000;
 
   /** Why a request to an agent has no result. The message is meant for the user. */
@@ -52,7 +52,7 @@ public record Agents(RestClient client) {
   static final class Refused extends Failure {
     private static final long serialVersionUID = 1;
 
-    /** See {@link Loss#RESULT}; empty if the job has reported none. */
+    /** See {@link LostSnapshots#RESULT}; empty if the job has reported none. */
     final String loss;
 
     Refused(String message, @Nullable Throwable cause) {
@@ -66,10 +66,10 @@ public record Agents(RestClient client) {
   }
 
   /** The agent did not respond, so the job may or may not be running. */
-  static final class Silent extends Failure {
+  static final class NoResponse extends Failure {
     private static final long serialVersionUID = 1;
 
-    Silent(String node, RuntimeException cause) {
+    NoResponse(String node, RuntimeException cause) {
       super("the agent of node " + node + " does not respond (" + Causes.of(cause) + "); check that it runs", cause);
     }
   }
@@ -124,26 +124,26 @@ public record Agents(RestClient client) {
         shown = state.message();
         advanced = responded;
         progress.accept(shown);
-      } else if (responded - advanced > STALL_MAX.toNanos()) {
-        throw new IOException("node " + node + " has made no progress for " + STALL_MAX.toHours() + " hours (" + shown
-            + "); check its disks and its access to the repository");
+      } else if (responded - advanced > STALL_TIMEOUT.toNanos()) {
+        throw new IOException("node " + node + " has made no progress for " + STALL_TIMEOUT.toHours() + " hours ("
+            + shown + "); check its disks and its access to the repository");
       }
     }
   }
 
-  /** Polls until the agent responds, its node is down, or {@link #SILENCE_MAX} has passed since its last response. */
+  /** Polls until the agent responds, its node is down, or {@link #AGENT_TIMEOUT} has passed since its last response. */
   private JobState awaitResponse(String node, Job job, long responded, LongSupplier nanos)
       throws IOException, InterruptedException {
     var isRetry = new AtomicBoolean();
-    return Wait.forever().every(SILENCE_POLL).<JobState, IOException>untilPresent(() -> {
+    return Wait.forever().every(RETRY_DELAY).<JobState, IOException>untilPresent(() -> {
       if (isRetry.getAndSet(true)) {
         requireUp(node);
       }
       try {
         return Optional.of(poll(node, job));
-      } catch (Silent silent) {
-        if (nanos.getAsLong() - responded > SILENCE_MAX.toNanos()) {
-          throw silent;
+      } catch (NoResponse noResponse) {
+        if (nanos.getAsLong() - responded > AGENT_TIMEOUT.toNanos()) {
+          throw noResponse;
         }
         return Optional.empty();
       }
@@ -168,13 +168,13 @@ public record Agents(RestClient client) {
     boolean hasSecrets = !job.peer().token().isEmpty() || !job.repository().environment().isEmpty()
         || job.items().stream().anyMatch(item -> !item.password().isEmpty());
     if (hasSecrets && !isVerifiable(call(node, () -> client.get(Node.TYPE, ObjectKey.of(node))))) {
-      throw new Refused(unverifiable(node), null);
+      throw new Refused(noCertificateError(node), null);
     }
     var state =
         call(node, () -> RecordJson.read(client.post(path(node) + "/jobs", RecordJson.write(job)), JobState.class));
     if (state.state() == JobState.State.FAILED) {
       throw new Refused("node " + node + ": " + printable(state.message()), null,
-          state.results().getOrDefault(Loss.RESULT, ""));
+          state.results().getOrDefault(LostSnapshots.RESULT, ""));
     }
     var results = new HashMap<>(state.results());
     results.computeIfPresent("warning", (_, text) -> printable(text));
@@ -202,7 +202,7 @@ public record Agents(RestClient client) {
     return node.annotation(NodeCredentials.VERIFIABLE).equals("true");
   }
 
-  static String unverifiable(String node) {
+  static String noCertificateError(String node) {
     return "node " + node + " has no serving certificate from the cluster's CA; upgrade its agent, or approve its"
         + " request in \"kubectl get csr\"";
   }
@@ -224,10 +224,10 @@ public record Agents(RestClient client) {
       if (Thread.interrupted()) {
         throw new InterruptedException("interrupted while waiting for node " + node);
       }
-      throw new Silent(node, unreachable);
+      throw new NoResponse(node, unreachable);
     } catch (Refusal refusal) {
       if (isTransient(refusal)) {
-        throw new Silent(node, refusal);
+        throw new NoResponse(node, refusal);
       }
       if (refusal.code() != 404 && refusal.code() != 413) {
         throw new Refused("the request to node " + node + " was refused: " + refusal.text(), refusal);

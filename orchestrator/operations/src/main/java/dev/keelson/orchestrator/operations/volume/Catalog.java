@@ -13,10 +13,10 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.Secret;
 import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
-import dev.keelson.orchestrator.volume.data.Audit;
+import dev.keelson.orchestrator.volume.data.BackupCopy;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
-import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.RepositoryHealth;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -91,7 +91,7 @@ public record Catalog(ApiClient client) {
   }
 
   /** Adds the newest copy, whatever its time says. An entry for the same snapshot is replaced where it stands. */
-  public void add(PersistentVolume volume, Map<String, String> claimLabels, Copy copy) {
+  public void add(PersistentVolume volume, Map<String, String> claimLabels, BackupCopy copy) {
     var _ = Conflicts.retry(() -> {
       var stored = client.find(ConfigMap.TYPE, key(volume.name()));
       var copies = new ArrayList<>(stored.map(map -> read(map).copies()).orElse(List.of()));
@@ -103,8 +103,8 @@ public record Catalog(ApiClient client) {
       var map = withRecord(stored.orElseGet(ConfigMap::empty), new BackupRecord(volume.name(), claim.namespace(),
           claim.name(), PersistentVolumes.storageClass(volume), List.copyOf(volume.spec().accessModes().texts()),
           LocalStorage.isSized(volume), claimLabels, copies,
-          stored.map(old -> read(old).withAudit(copy.base(), Audit::withoutProblem).audits()).orElse(Map.of()),
-          RestoreHistory.of(volume).predecessors(volume.name())));
+          stored.map(old -> read(old).withAudit(copy.base(), RepositoryHealth::withoutProblem).audits())
+          .orElse(Map.of()), RestoreHistory.of(volume).predecessors(volume.name())));
       return stored.isPresent() ? client.update(ConfigMap.TYPE, map) : client.create(ConfigMap.TYPE, NAMESPACE, map);
     });
   }
@@ -115,7 +115,8 @@ public record Catalog(ApiClient client) {
       var old = read(map);
       var copies = old.copies().stream().filter(copy -> !snapshots.contains(copy.snapshot())).toList();
       if (copies.isEmpty()) {
-        client.deleteIfThere(ConfigMap.TYPE, key(volume), Deletion.usual().ifVersion(map.metadata().resourceVersion()));
+        client.deleteIfExists(ConfigMap.TYPE, key(volume), Deletion.defaults()
+            .ifVersion(map.metadata().resourceVersion()));
         return map;
       }
       return client.update(ConfigMap.TYPE, withRecord(map, old.withCopies(copies)));
@@ -123,7 +124,7 @@ public record Catalog(ApiClient client) {
   }
 
   /** Changes what is known about one repository of the volume. Writes nothing if that stays the same. */
-  public void audit(String volume, String base, UnaryOperator<Audit> change) {
+  public void updateAudit(String volume, String base, UnaryOperator<RepositoryHealth> change) {
     var _ = Conflicts.retry(() -> client.find(ConfigMap.TYPE, key(volume)).map(map -> {
       var old = read(map);
       var changed = old.withAudit(base, change);

@@ -34,19 +34,19 @@ record ClaimGroup(List<PersistentVolume> volumes, List<Pod> pods) {
     var volumes = new ArrayList<PersistentVolume>();
     var pods = new LinkedHashMap<String, Pod>();
     var seen = new HashSet<>(Set.of(claim.name()));
-    for (var due = new ArrayDeque<>(seen); !due.isEmpty(); ) {
-      var name = due.remove();
+    for (var queue = new ArrayDeque<>(seen); !queue.isEmpty(); ) {
+      var name = queue.remove();
       var volume = client.find(PersistentVolumeClaim.TYPE, new ObjectKey(claim.namespace(), name))
           .flatMap(found -> localVolume(client, found));
       volume.ifPresent(volumes::add);
       for (var pod : active) {
         if ((volume.isPresent() || name.equals(claim.name())) && ClaimPods.claims(pod).contains(name)) {
           pods.put(pod.name(), pod);
-          ClaimPods.claims(pod).stream().filter(seen::add).forEach(due::add);
+          ClaimPods.claims(pod).stream().filter(seen::add).forEach(queue::add);
         }
       }
     }
-    return new ClaimGroup(volumes, pods.values().stream().map(pod -> successor(client, pod)).toList());
+    return new ClaimGroup(volumes, pods.values().stream().map(pod -> asRecreated(client, pod)).toList());
   }
 
   /** Returns the claim's local volume only if it refers back to the claim, whose author can name any volume. */
@@ -57,11 +57,11 @@ record ClaimGroup(List<PersistentVolume> volumes, List<Pod> pods) {
   }
 
   /** Returns the node that will have the volume once its running transfer, if any, has finished. */
-  static String comingNode(PersistentVolume volume) {
+  static String eventualNode(PersistentVolume volume) {
     return Transfer.running(volume).map(Transfer::target).or(() -> PersistentVolumes.localNode(volume)).orElseThrow();
   }
 
-  private static Pod successor(ApiClient client, Pod pod) {
+  private static Pod asRecreated(ApiClient client, Pod pod) {
     var owner = pod.controller().orElse(OwnerReference.ABSENT);
     var key = new ObjectKey(pod.namespace(), owner.name());
     Optional<PodTemplateSpec> template = switch (owner.kind()) {

@@ -18,14 +18,14 @@ record ClaimPods(RestClient client, ObjectKey claim) {
   static final Duration GRACE_MAX = Duration.ofMinutes(30);
 
   /** The pods that use the claim and have not ended. */
-  List<Pod> users() {
+  List<Pod> podsUsingClaim() {
     return active().stream().filter(pod -> claims(pod).contains(claim.name())).toList();
   }
 
   /** The pods of the claim's namespace that have not ended. */
   List<Pod> active() {
     return client.list(Pod.TYPE, Selection.of(claim.namespace()), pod -> pod.editMetadata().removeManagedFields())
-        .stream().filter(pod -> !PodPhases.isEnded(pod)).toList();
+        .stream().filter(pod -> !PodPhases.isTerminal(pod)).toList();
   }
 
   /** Returns the pod's claims, except ephemeral ones, which are deleted with the pod. */
@@ -36,7 +36,7 @@ record ClaimPods(RestClient client, ObjectKey claim) {
 
   /** Deletes pods, after saving those without a controller. */
   Outcome stop(TransferSecret secret, StopPods which, String target) {
-    for (var pod : users()) {
+    for (var pod : podsUsingClaim()) {
       var node = pod.spec().nodeName();
       if (node.isEmpty() || (which == StopPods.OFF_TARGET && node.equals(target))) {
         continue;
@@ -47,11 +47,11 @@ record ClaimPods(RestClient client, ObjectKey claim) {
       long grace = (pod.isDeleting() ? pod.metadata().deletionGracePeriodSeconds()
           : pod.spec().terminationGracePeriodSeconds()).orElse(0);
       if (which != StopPods.ALL && !node.equals(target) && !new Agents(client).isUp(node)) {
-        delete(pod, Deletion.usual().graceSeconds(0));
+        delete(pod, Deletion.defaults().graceSeconds(0));
       } else if (grace > GRACE_MAX.toSeconds()) {
-        delete(pod, Deletion.usual().graceSeconds(GRACE_MAX.toSeconds()));
+        delete(pod, Deletion.defaults().graceSeconds(GRACE_MAX.toSeconds()));
       } else if (!pod.isDeleting()) {
-        delete(pod, Deletion.usual());
+        delete(pod, Deletion.defaults());
       }
     }
     return Outcome.DONE;
@@ -80,7 +80,7 @@ record ClaimPods(RestClient client, ObjectKey claim) {
           + " finalizers " + String.join(", ", finalizers));
     }
     if (!new Agents(client).isUp(pod.spec().nodeName())) {
-      delete(pod, Deletion.usual().graceSeconds(0));
+      delete(pod, Deletion.defaults().graceSeconds(0));
     }
     return new Outcome.Pending("");
   }
@@ -101,6 +101,6 @@ record ClaimPods(RestClient client, ObjectKey claim) {
   }
 
   private void delete(Pod pod, Deletion deletion) {
-    client.deleteIfThere(Pod.TYPE, ObjectKey.of(pod), deletion.ifUid(pod.uid()));
+    client.deleteIfExists(Pod.TYPE, ObjectKey.of(pod), deletion.ifUid(pod.uid()));
   }
 }

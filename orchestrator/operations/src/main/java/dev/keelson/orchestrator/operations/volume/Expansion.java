@@ -22,13 +22,13 @@ record Expansion(ApiClient client, Disks disks, EventRecorder events) {
     void grow(String node, String volume, long bytes) throws IOException, InterruptedException;
   }
 
-  static boolean isWanted(PersistentVolumeClaim claim) {
+  static boolean isRequested(PersistentVolumeClaim claim) {
     return claim.status().phase() == PersistentVolumeClaimPhase.BOUND && !claim.spec().volumeName().isEmpty()
         && VolumeClaims.requested(claim).compareTo(claim.status().capacity().getOrZero(STORAGE)) > 0;
   }
 
   void run(ObjectKey key) throws IOException, InterruptedException {
-    var claim = client.find(PersistentVolumeClaim.TYPE, key).filter(Expansion::isWanted);
+    var claim = client.find(PersistentVolumeClaim.TYPE, key).filter(Expansion::isRequested);
     var volume = claim.flatMap(wanted -> client.find(PersistentVolume.TYPE, ObjectKey.of(wanted.spec().volumeName()))
         .filter(found -> LocalStorage.isSized(found) && PersistentVolumes.isFor(found, wanted)));
     var node = volume.flatMap(PersistentVolumes::localNode);

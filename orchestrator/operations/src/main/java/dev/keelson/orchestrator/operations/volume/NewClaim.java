@@ -41,7 +41,7 @@ final class NewClaim {
     spec.editClaimRef().setApiVersion("v1").setKind("PersistentVolumeClaim")
         .setNamespace(claim.namespace()).setName(claim.name());
     // Only the agent knows the real path, which the commit sets.
-    return PersistentVolumes.locate(transfer.annotate(volume), transfer.target(), "/nonexistent/" + volume.name());
+    return PersistentVolumes.setLocation(transfer.annotate(volume), transfer.target(), "/nonexistent/" + volume.name());
   }
 
   static Outcome ensure(TransferState state, Map<String, String> labels) {
@@ -64,8 +64,8 @@ final class NewClaim {
   static void delete(TransferState state) {
     var client = state.client();
     client.find(PersistentVolumeClaim.TYPE, state.claim()).filter(claim -> isOwn(state, claim)).ifPresent(claim ->
-        client.deleteIfThere(PersistentVolumeClaim.TYPE, state.claim(), Deletion.usual().ifUid(claim.uid())));
-    client.deleteIfThere(PersistentVolume.TYPE, ObjectKey.of(state.volume()), Deletion.usual());
+        client.deleteIfExists(PersistentVolumeClaim.TYPE, state.claim(), Deletion.defaults().ifUid(claim.uid())));
+    client.deleteIfExists(PersistentVolume.TYPE, ObjectKey.of(state.volume()), Deletion.defaults());
   }
 
   private static boolean isOwn(TransferState state, PersistentVolumeClaim claim) {

@@ -27,13 +27,13 @@ public final class OwnApi implements Transport, AutoCloseable {
   }
 
   @Override
-  public Answer send(Request request) {
+  public Response send(Request request) {
     boolean proxied = request.target().startsWith("/api/v1/nodes/") && request.target().contains("/proxy/");
     return (proxied ? https() : local).send(request);
   }
 
   @Override
-  public Flow open(Request request) {
+  public StreamingResponse open(Request request) {
     return local.open(request);
   }
 

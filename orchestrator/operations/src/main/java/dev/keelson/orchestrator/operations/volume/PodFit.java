@@ -31,7 +31,7 @@ final class PodFit {
   private static final Set<String> FILTERS =
       Set.of("NodeResourcesFit", "NodePorts", "InterPodAffinity", "PodTopologySpread");
 
-  private final List<Filter> filters = SchedulerConfiguration.usual().profiles().firstEntry().getValue().filters()
+  private final List<Filter> filters = SchedulerConfiguration.defaults().profiles().firstEntry().getValue().filters()
       .stream().filter(filter -> FILTERS.contains(filter.name())).toList();
   private final ClusterState state = new ClusterState();
   private final List<Pod> moving;
@@ -60,7 +60,7 @@ final class PodFit {
   }
 
   private static boolean isPlaced(Pod pod) {
-    return !pod.spec().nodeName().isEmpty() && !pod.isDeleting() && !PodPhases.isEnded(pod);
+    return !pod.spec().nodeName().isEmpty() && !pod.isDeleting() && !PodPhases.isTerminal(pod);
   }
 
   static PodFit read(RestClient client, List<Node> nodes, List<Pod> moving) {
@@ -86,7 +86,7 @@ final class PodFit {
   }
 
   Optional<String> obstacle(String node) {
-    return place(node).filter(_ -> !fitsByPreemption(node));
+    return placementError(node).filter(_ -> !fitsByPreemption(node));
   }
 
   private boolean fitsByPreemption(String node) {
@@ -95,13 +95,13 @@ final class PodFit {
     var victims = staying.stream().filter(pod -> pod.spec().nodeName().equals(node)).map(PodReader::read)
         .filter(pod -> pod.placement().priority() < priority).toList();
     victims.forEach(pod -> state.removePod(pod.uid()));
-    boolean fits = place(node).isEmpty();
+    boolean fits = placementError(node).isEmpty();
     victims.forEach(state::put);
     return fits;
   }
 
   /** Returns why a pod does not fit. Tries the pods in any order, because one may need another on the node. */
-  private Optional<String> place(String node) {
+  private Optional<String> placementError(String node) {
     var left = new ArrayList<>(moving.stream().map(PodReader::read).toList());
     for (int round = 0; round < moving.size(); round++) {
       left.stream().filter(pod -> objection(pod, node).isEmpty()).findFirst().ifPresent(pod -> {

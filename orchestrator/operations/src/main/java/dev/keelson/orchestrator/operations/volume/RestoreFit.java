@@ -33,7 +33,8 @@ record RestoreFit(RestClient client, ObjectKey claim, ClaimGroup group, List<Nod
       }
     }
     var warnings = new ArrayList<String>();
-    apart().filter(_ -> !othersFollow).ifPresent(names -> warnings.add("the pods of " + claim + " also use " + names
+    claimsElsewhere().filter(_ -> !othersFollow)
+        .ifPresent(names -> warnings.add("the pods of " + claim + " also use " + names
         + ", and cannot start until all are on one node; restore those on " + target + " too, or run \"keelson volumes"
         + " move " + claim + " " + target + "\" if their nodes have the data"));
     if (leaves) {
@@ -43,10 +44,10 @@ record RestoreFit(RestClient client, ObjectKey claim, ClaimGroup group, List<Nod
   }
 
   /** Names the other claims of the pods that will not be on the target. */
-  private Optional<String> apart() {
+  private Optional<String> claimsElsewhere() {
     var names = group.volumes().stream().filter(volume -> !PersistentVolumes.claim(volume).equals(claim)
-            && !ClaimGroup.comingNode(volume).equals(transfer.target()))
-        .map(volume -> PersistentVolumes.claim(volume) + " on " + ClaimGroup.comingNode(volume)).toList();
+            && !ClaimGroup.eventualNode(volume).equals(transfer.target()))
+        .map(volume -> PersistentVolumes.claim(volume) + " on " + ClaimGroup.eventualNode(volume)).toList();
     return names.isEmpty() ? Optional.empty()
         : Optional.of(names.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
             + (names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : ""));
@@ -62,8 +63,8 @@ record RestoreFit(RestClient client, ObjectKey claim, ClaimGroup group, List<Nod
     try {
       var used = new Agents(client).inventory(source).used();
       return group.volumes().stream().allMatch(volume -> used.containsKey(volume.name())
-          && Transfer.running(volume).isEmpty() && ClaimGroup.comingNode(volume).equals(source));
-    } catch (IOException silent) {
+          && Transfer.running(volume).isEmpty() && ClaimGroup.eventualNode(volume).equals(source));
+    } catch (IOException unreachable) {
       return false;
     }
   }

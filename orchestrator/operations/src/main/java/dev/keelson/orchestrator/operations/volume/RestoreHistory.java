@@ -38,7 +38,7 @@ public record RestoreHistory(List<Entry> restores) {
   }
 
   /** Saves the history in the volume's annotation, before a new transfer replaces the last one. */
-  static PersistentVolume keep(PersistentVolume volume) {
+  static PersistentVolume annotate(PersistentVolume volume) {
     var restores = of(volume).restores().stream().limit(ENTRIES_MAX).toList();
     if (!restores.isEmpty()) {
       VolumeAnnotations.put(volume, ANNOTATION, RecordJson.write(new RestoreHistory(restores)).toString());

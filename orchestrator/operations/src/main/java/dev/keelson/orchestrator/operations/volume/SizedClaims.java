@@ -16,8 +16,8 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.types.storage.v1.VolumeBindingMode;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
-import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.JobItem;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Peer;
 import dev.keelson.orchestrator.volume.data.Repository;
@@ -63,18 +63,18 @@ public final class SizedClaims {
       return;
     }
     term.close(); // An earlier attempt may have failed half-way.
-    var due = term.add(new WorkQueue<ObjectKey>(SystemTime.CLOCK, RETRIES));
+    var queue = term.add(new WorkQueue<ObjectKey>(SystemTime.CLOCK, RETRIES));
     var writer = term.add(EventWriter.start(client, SystemTime.CLOCK));
     // The first agent creates the class "local". A cluster without agents gets neither class.
     var _ = term.add(TypedInformer.start(client, StorageClass.TYPE, Selection.ofFields("metadata.name=local"), random))
         .listen((_, after) -> after.filter(found -> found.provisioner().equals(VolumeAnnotations.LOCAL_PROVISIONER))
-            .ifPresent(_ -> due.add(CLASS)));
+            .ifPresent(_ -> queue.add(CLASS)));
     var _ = term.add(TypedInformer.start(client, PersistentVolumeClaim.TYPE, Selection.ALL, random))
-        .listen((_, after) -> after.filter(Expansion::isWanted).map(ObjectKey::of).ifPresent(due::add));
+        .listen((_, after) -> after.filter(Expansion::isRequested).map(ObjectKey::of).ifPresent(queue::add));
     var expansion =
         new Expansion(client, this::grow, writer.recorder(new EventSource(VolumeAnnotations.LOCAL_PROVISIONER, "")));
     for (int i = 0; i < WORKERS; i++) {
-      term.add(Workers.SYSTEM.named("claim expansion").start(() -> handleNext(due, expansion))::cancel);
+      term.add(Workers.SYSTEM.named("claim expansion").start(() -> handleNext(queue, expansion))::cancel);
     }
     inTerm = true;
   }
@@ -87,11 +87,11 @@ public final class SizedClaims {
   /** Each attempt has its own id, because an agent remembers the result of a job. */
   private void grow(String node, String volume, long bytes) throws IOException, InterruptedException {
     new Agents(client).run(node, new Job("expand-" + Long.toHexString(random.nextLong()), Job.Kind.EXPAND, "",
-        List.of(new Item(volume, bytes, true, "", "", List.of())), Repository.NONE, Peer.NONE), _ -> { });
+        List.of(new JobItem(volume, bytes, true, "", "", List.of())), Repository.NONE, Peer.NONE), _ -> { });
   }
 
-  private Next handleNext(WorkQueue<ObjectKey> due, Expansion expansion) throws InterruptedException {
-    var key = due.take().orElse(null);
+  private Next handleNext(WorkQueue<ObjectKey> queue, Expansion expansion) throws InterruptedException {
+    var key = queue.take().orElse(null);
     if (key == null) {
       return Next.done();
     }
@@ -101,13 +101,13 @@ public final class SizedClaims {
       } else if (client.find(StorageClass.TYPE, CLASS).isEmpty()) {
         client.createIfAbsent(StorageClass.TYPE, "", storageClass());
       }
-      due.forget(key);
+      queue.forget(key);
     } catch (IOException | RuntimeException failed) {
       LOG.warn("Failed to {} {}; will retry: {}", key.equals(CLASS) ? "create StorageClass" : "expand claim", key,
           failed.getMessage());
-      due.addAfterFailure(key);
+      queue.addAfterFailure(key);
     } finally {
-      due.done(key);
+      queue.done(key);
     }
     return Next.now();
   }

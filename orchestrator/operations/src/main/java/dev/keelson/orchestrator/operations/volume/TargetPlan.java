@@ -33,7 +33,8 @@ record TargetPlan(String source, long bytes, List<Pod> pods, Optional<PodFit> fi
   String choose(List<Node> nodes, String wanted) throws IOException {
     var candidates = nodes.stream()
         .filter(node -> wanted.isEmpty() ? !node.name().equals(source) : node.name().equals(wanted))
-        .sorted(Comparator.comparingLong((Node node) -> Agents.isUp(node) ? LocalStorage.room(node) : -1).reversed())
+        .sorted(Comparator.comparingLong((Node node) -> Agents.isUp(node) ? LocalStorage.freeBytes(node) : -1)
+            .reversed())
         .toList();
     if (candidates.isEmpty()) {
       throw new IOException(wanted.isEmpty() ? "there is no other node for the volume; join one first"
@@ -63,11 +64,11 @@ record TargetPlan(String source, long bytes, List<Pod> pods, Optional<PodFit> fi
       return Optional.of(name + " is not Ready; start it, or choose another node");
     }
     if (!Agents.isVerifiable(node)) {
-      return Optional.of(Agents.unverifiable(node.name()));
+      return Optional.of(Agents.noCertificateError(node.name()));
     }
-    if (LocalStorage.room(node) < bytes) {
+    if (LocalStorage.freeBytes(node) < bytes) {
       return Optional.of("%s has room for %d MiB, but the data needs %d MiB; free disk space, or choose another node"
-          .formatted(name, LocalStorage.room(node) >> 20, Math.ceilDiv(bytes, 1 << 20)));
+          .formatted(name, LocalStorage.freeBytes(node) >> 20, Math.ceilDiv(bytes, 1 << 20)));
     }
     if (node.name().equals(source)) {
       return Optional.empty();

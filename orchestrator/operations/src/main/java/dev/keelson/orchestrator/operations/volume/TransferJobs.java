@@ -6,9 +6,9 @@ import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
-import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.Job.Kind;
+import dev.keelson.orchestrator.volume.data.JobItem;
 import dev.keelson.orchestrator.volume.data.JobState;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Peer;
@@ -29,7 +29,7 @@ final class TransferJobs {
   private final Agents agents;
   private final TransferSecret secret;
   private final InstantSource clock;
-  private final Map<String, Instant> silentSince = new HashMap<>();
+  private final Map<String, Instant> noResponseSince = new HashMap<>();
 
   TransferJobs(Agents agents, TransferSecret secret, InstantSource clock) {
     this.agents = agents;
@@ -44,8 +44,8 @@ final class TransferJobs {
     } catch (Agents.Failure failure) {
       var cause = String.valueOf(failure.getMessage());
       return switch (failure) {
-        case Agents.Silent _ -> new Outcome.Silent(node, cause,
-            Duration.between(silentSince.computeIfAbsent(node, _ -> clock.instant()), clock.instant()));
+        case Agents.NoResponse _ -> new Outcome.Silent(node, cause,
+            Duration.between(noResponseSince.computeIfAbsent(node, _ -> clock.instant()), clock.instant()));
         case Agents.Outdated _, Agents.Refused _ -> new Outcome.Refused(cause);
       };
     }
@@ -57,7 +57,7 @@ final class TransferJobs {
       return agents.isUp(node) ? poll(state, node, kind) : Outcome.DONE;
     } catch (Agents.Failure failure) {
       return switch (failure) {
-        case Agents.Silent _, Agents.Outdated _ -> Outcome.DONE;
+        case Agents.NoResponse _, Agents.Outdated _ -> Outcome.DONE;
         case Agents.Refused _ -> new Outcome.Refused(String.valueOf(failure.getMessage()));
       };
     }
@@ -74,7 +74,7 @@ final class TransferJobs {
       }
       throw failed;
     }
-    silentSince.remove(node);
+    noResponseSince.remove(node);
     return job.state() == JobState.State.DONE ? new Outcome.Done(job.results().getOrDefault(state.volume().name(), ""))
         : new Outcome.Pending(job.message());
   }
@@ -87,7 +87,7 @@ final class TransferJobs {
         .toLowerCase(Locale.ROOT).replace('_', '-');
     boolean restores = kind == Kind.RESTORE;
     boolean streams = kind == Kind.RECEIVE || kind == Kind.SEND || kind == Kind.SEND_LAST;
-    var item = new Item(volume.name(), PersistentVolumes.capacity(volume).value(), LocalStorage.isSized(volume),
+    var item = new JobItem(volume.name(), PersistentVolumes.capacity(volume).value(), LocalStorage.isSized(volume),
         transfer.origin(), restores ? new Catalog(agents.client()).password(transfer.origin()) : "",
         transfer.work() instanceof Transfer.Restore restore ? restore.snapshots() : List.of());
     return new Job(id, kind, transfer.id(), List.of(item), restores ? secret.require().repository() : Repository.NONE,

@@ -60,7 +60,7 @@ record TransferPlan(TransferGroup group, boolean isSourceUp, boolean isClusterRe
       return Optional.of("the cluster was restored from a backup meanwhile; repeat the command");
     }
     // A command starts the transfers of a group one after another, and may be killed in between.
-    boolean mayYetStart = transfer().phase() == Phase.COPYING && driven.compareTo(Agents.SILENCE_MAX) <= 0;
+    boolean mayYetStart = transfer().phase() == Phase.COPYING && driven.compareTo(Agents.AGENT_TIMEOUT) <= 0;
     return group.failed().map(other -> "claim " + other.claim() + " cannot move: " + other.transfer().message())
         .or(() -> group.absent().stream().filter(_ -> !mayYetStart).findFirst()
             .map(claim -> "claim " + claim + " of the same pods is not being moved; repeat the command"));
@@ -104,11 +104,11 @@ record TransferPlan(TransferGroup group, boolean isSourceUp, boolean isClusterRe
   }
 
   /** Takes the outcome of the first task that is not done, or else that of the last. */
-  Decision after(Outcome outcome) {
+  Decision decide(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Done(var result) -> done(result);
       case Outcome.Pending(var progress) -> pending(progress);
-      case Outcome.Silent(var node, var cause, var lasting) -> lasting.compareTo(Agents.SILENCE_MAX) > 0
+      case Outcome.Silent(var node, var cause, var downFor) -> downFor.compareTo(Agents.AGENT_TIMEOUT) > 0
           ? refused(cause) : pending("waiting for the agent of node " + node);
       case Outcome.Refused(var cause) -> refused(cause);
     };
@@ -132,12 +132,13 @@ record TransferPlan(TransferGroup group, boolean isSourceUp, boolean isClusterRe
     var transfer = transfer();
     return switch (transfer.phase()) {
       case COPYING -> !group.isCopied() ? new Hold(transfer.with(new Transfer.Waiting())) : new Advance(
-          (transfer.work() instanceof Transfer.Restore ? transfer.withSnapshot(result) : transfer).in(Phase.STOPPING));
+          (transfer.work() instanceof Transfer.Restore ? transfer.withSnapshot(result) : transfer)
+          .inPhase(Phase.STOPPING));
       case STOPPING -> group.hasCommitted() || (group.leads() && group.isPrepared()) ? new Commit(result)
           : new Hold(transfer.with(group.leads() ? new Transfer.Waiting() : new Transfer.Prepared(result)));
-      case COMMITTED -> new Advance(transfer.in(Phase.RELEASING));
-      case RELEASING, DONE -> new Finish(transfer.in(Phase.DONE, new Transfer.Succeeded(result())));
-      case ABORTING, FAILED -> new Finish(transfer.in(Phase.FAILED, transfer.status()));
+      case COMMITTED -> new Advance(transfer.inPhase(Phase.RELEASING));
+      case RELEASING, DONE -> new Finish(transfer.inPhase(Phase.DONE, new Transfer.Succeeded(result())));
+      case ABORTING, FAILED -> new Finish(transfer.inPhase(Phase.FAILED, transfer.status()));
     };
   }
 

@@ -78,7 +78,7 @@ record TransferSecret(ApiClient client, String id) {
   }
 
   void delete() {
-    client.deleteIfThere(Secret.TYPE, key(), Deletion.usual());
+    client.deleteIfExists(Secret.TYPE, key(), Deletion.defaults());
   }
 
   /** Deletes the Secrets of commands that were killed before they had started their transfer. */

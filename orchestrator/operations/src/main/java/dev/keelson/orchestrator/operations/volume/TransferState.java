@@ -36,12 +36,13 @@ record TransferState(ApiClient client, PersistentVolume volume, Transfer transfe
   /** Aborts the transfer. Returns false if it is too late, or if the state has changed since it was read. */
   boolean abort(TransferGroup group, String cause) {
     return group.toAbort().filter(member -> write(member.volume(), member.transfer(),
-        member.transfer().in(Phase.ABORTING, new Transfer.Failed(cause))::annotate)).isPresent();
+        member.transfer().inPhase(Phase.ABORTING, new Transfer.Failed(cause))::annotate)).isPresent();
   }
 
   /** The commit point: one update changes the phase and makes the volume refer to the new copy. */
   void commit(String path) {
-    write(stored -> PersistentVolumes.locate(transfer.in(Phase.COMMITTED).annotate(stored), transfer.target(), path));
+    write(stored -> PersistentVolumes.setLocation(transfer.inPhase(Phase.COMMITTED).annotate(stored), transfer.target(),
+        path));
   }
 
   boolean write(UnaryOperator<PersistentVolume> change) {

@@ -55,13 +55,13 @@ final class TransferSteps {
         new RestoreNotice(client).isRestoredSince(transfer.version()), Duration.between(began, clock.instant()));
     try {
       var decision = plan.withoutTasks();
-      return act(state, plan, decision.isPresent() ? decision.get() : plan.after(perform(state, plan.tasks())));
+      return act(state, plan, decision.isPresent() ? decision.get() : plan.decide(perform(state, plan.tasks())));
     } catch (Refusal refusal) { // the write was refused, for example by an admission policy
-      return act(state, plan, plan.after(lasting(refusal)));
+      return act(state, plan, plan.decide(refusedOrRethrow(refusal)));
     }
   }
 
-  private static Outcome lasting(Refusal refusal) {
+  private static Outcome refusedOrRethrow(Refusal refusal) {
     if (Agents.isTransient(refusal)) {
       throw refusal;
     }
@@ -75,7 +75,7 @@ final class TransferSteps {
       try {
         outcome = perform(state, task);
       } catch (Refusal refusal) {
-        outcome = lasting(refusal);
+        outcome = refusedOrRethrow(refusal);
       } catch (UserError unusable) {
         outcome = new Outcome.Refused(String.valueOf(unusable.getMessage()));
       }

@@ -63,12 +63,12 @@ record TransferWatch(ApiClient client, String volume, Consumer<String> progress)
         if (!now.equals(shown)) {
           changed = responded;
           progress.accept(describe(now));
-        } else if (responded - changed > Agents.SILENCE_MAX.toNanos()) {
+        } else if (responded - changed > Agents.AGENT_TIMEOUT.toNanos()) {
           requireNoError(now);
         }
       } catch (Unreachable | Refusal failed) {
         if ((failed instanceof Refusal refusal && !Agents.isTransient(refusal))
-            || SystemTime.CLOCK.monotonicNanos() - responded > Agents.SILENCE_MAX.toNanos()) {
+            || SystemTime.CLOCK.monotonicNanos() - responded > Agents.AGENT_TIMEOUT.toNanos()) {
           throw new IOException("failed to read volume " + volume + " (" + failed.getMessage()
               + "); the servers continue, so repeat the command to see the result", failed);
         }

@@ -15,8 +15,8 @@ import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
+import dev.keelson.orchestrator.volume.data.BackupCopy;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
-import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Repository;
 import dev.keelson.orchestrator.volume.data.Transfer;
@@ -50,28 +50,28 @@ public record Transfers(RestClient client) {
     var ids = new LinkedHashMap<String, String>();
     for (var state : running) {
       if (!state.transfer().isMove() || !state.transfer().target().equals(wanted)) {
-        throw busy(state.volume(), state.transfer());
+        throw busyError(state.volume(), state.transfer());
       }
       ids.put(state.volume().name(), state.transfer().id());
     }
-    var due = group.volumes().stream()
+    var toMove = group.volumes().stream()
         .filter(volume -> !ids.containsKey(volume.name()) && !nodeOf(volume).equals(wanted)).toList();
-    if (due.isEmpty() && ids.isEmpty()) {
+    if (toMove.isEmpty() && ids.isEmpty()) {
       throw new IOException("claim " + claim + " is already on node " + wanted + "; choose another node");
     }
-    if (!due.isEmpty()) {
-      long bytes = bytesToMove(due);
+    if (!toMove.isEmpty()) {
+      long bytes = bytesToMove(toMove);
       var nodes = nodes(wanted);
       var target = new TargetPlan(nodeOf(own), bytes, group.pods(),
           Optional.of(PodFit.read(client, nodes, group.pods()))).chooseReachable(nodes, wanted);
-      var leaving = due.stream().filter(volume -> !nodeOf(volume).equals(target)).toList();
+      var leaving = toMove.stream().filter(volume -> !nodeOf(volume).equals(target)).toList();
       for (var volume : leaving) {
-        ids.put(volume.name(), running.isEmpty() ? random(ID_BYTES) : reservedId(running.getFirst(), volume));
+        ids.put(volume.name(), running.isEmpty() ? randomHex(ID_BYTES) : reservedId(running.getFirst(), volume));
       }
       for (var volume : leaving) {
         start(volume, Transfer.begin(requireNonNull(ids.get(volume.name())), new Transfer.Move(), nodeOf(volume),
-            target, version()),
-            new TransferSecret.Content(random(TOKEN_BYTES), Repository.NONE, ids, Map.of(), Map.of()));
+            target, storeRevision()),
+            new TransferSecret.Content(randomHex(TOKEN_BYTES), Repository.NONE, ids, Map.of(), Map.of()));
       }
     }
     return List.copyOf(ids.keySet());
@@ -81,7 +81,7 @@ public record Transfers(RestClient client) {
   private String reservedId(TransferState running, PersistentVolume volume) throws IOException {
     return new TransferSecret(client, running.transfer().id()).read().map(content -> content.group().get(volume.name()))
         .filter(id -> Transfer.of(volume).filter(last -> last.id().equals(id)).isEmpty())
-        .orElseThrow(() -> busy(running.volume(), running.transfer()));
+        .orElseThrow(() -> busyError(running.volume(), running.transfer()));
   }
 
   private long bytesToMove(List<PersistentVolume> volumes) throws IOException, InterruptedException {
@@ -109,13 +109,13 @@ public record Transfers(RestClient client) {
    * @param candidates the copies to try; the first one that the repository has is restored
    * @param into the claim to restore; it is created if it does not exist
    */
-  public String restore(BackupRecord from, List<Copy> candidates, ObjectKey into, Destination where,
+  public String restore(BackupRecord from, List<BackupCopy> candidates, ObjectKey into, Destination destination,
       Repository repository) throws IOException, InterruptedException {
-    var node = where.node();
+    var node = destination.node();
     if (candidates.isEmpty()) {
       throw new IOException("claim " + from.claim() + " has no such backup; \"keelson volumes backups\" lists them");
     }
-    var snapshots = candidates.stream().map(Copy::snapshot).toList();
+    var snapshots = candidates.stream().map(BackupCopy::snapshot).toList();
     var last = runningFor(into).orElse(null);
     if (last != null && !clearForRestore(last)) {
       if (last.transfer().work() instanceof Transfer.Restore running && running.origin().equals(from.volume())
@@ -123,7 +123,7 @@ public record Transfers(RestClient client) {
           && (node.isEmpty() || node.equals(last.transfer().target()))) {
         return last.volume().name();
       }
-      throw busy(last.volume(), last.transfer());
+      throw busyError(last.volume(), last.transfer());
     }
     if (client.find(Namespace.TYPE, ObjectKey.of(into.namespace())).filter(found -> !found.isDeleting()).isEmpty()) {
       throw new IOException("namespace " + into.namespace() + " does not exist, or is being deleted; create it first,"
@@ -131,17 +131,17 @@ public record Transfers(RestClient client) {
     }
     var claim = client.find(PersistentVolumeClaim.TYPE, into);
     var volume = claim.isPresent() ? volumeOf(claim.get()) : null;
-    var pods = volume != null ? takeOver(volume, last) : Map.<String, JsonNode>of();
+    var pods = volume != null ? inheritedPods(volume, last) : Map.<String, JsonNode>of();
     long bytes = volume != null ? PersistentVolumes.capacity(volume).value() : candidates.getFirst().bytes();
     boolean sized = volume != null ? LocalStorage.isSized(volume) : from.sized();
     var group = ClaimGroup.of(client, into);
     // Only the repository knows how much a plain volume holds, so the agent checks that.
     var plan = new TargetPlan(volume != null ? nodeOf(volume) : "", sized ? bytes : 0, group.pods(), Optional.empty());
-    var wanted = node.isEmpty() ? usualNode(group, plan, candidates.getFirst()) : node;
+    var wanted = node.isEmpty() ? defaultNode(group, plan, candidates.getFirst()) : node;
     var nodes = nodes(wanted);
-    var transfer = Transfer.begin(random(ID_BYTES), new Transfer.Restore(from.volume(), snapshots), plan.source(),
-        plan.choose(nodes, wanted), version());
-    new RestoreFit(client, into, group, nodes, transfer).check(where.othersFollow()).forEach(where.warn());
+    var transfer = Transfer.begin(randomHex(ID_BYTES), new Transfer.Restore(from.volume(), snapshots), plan.source(),
+        plan.choose(nodes, wanted), storeRevision());
+    new RestoreFit(client, into, group, nodes, transfer).check(destination.othersFollow()).forEach(destination.warn());
     // With the labels, an operator would mistake a claim of another name for one of its own.
     var labels = into.equals(new ObjectKey(from.namespace(), from.claim())) ? from.labels() : Map.<String, String>of();
     return start(volume != null ? volume : NewClaim.volume(client, from, bytes, into, transfer), transfer,
@@ -149,31 +149,32 @@ public record Transfers(RestClient client) {
   }
 
   /** Starts to switch a claim to a copy of its data that a node has, and returns the name of the volume. */
-  public String adopt(ObjectKey claim, Destination where, Transfer.Adopt copy)
+  public String adopt(ObjectKey claim, Destination destination, Transfer.Adopt copy)
       throws IOException, InterruptedException {
-    var node = where.node();
+    var node = destination.node();
     var last = runningFor(claim).orElse(null);
     if (last != null && !clearForRestore(last)) {
       if (last.transfer().work().equals(copy) && last.transfer().target().equals(node)) {
         return last.volume().name();
       }
-      throw busy(last.volume(), last.transfer());
+      throw busyError(last.volume(), last.transfer());
     }
     var volume = volumeOf(claim);
     var group = ClaimGroup.of(client, claim);
     var plan = new TargetPlan(nodeOf(volume), 0, group.pods(), Optional.empty());
     var nodes = nodes(node);
-    var transfer = Transfer.begin(random(ID_BYTES), copy, plan.source(), plan.choose(nodes, node), version());
-    var pods = takeOver(volume, last);
-    new RestoreFit(client, claim, group, nodes, transfer).check(where.othersFollow()).forEach(where.warn());
+    var transfer = Transfer.begin(randomHex(ID_BYTES), copy, plan.source(), plan.choose(nodes, node), storeRevision());
+    var pods = inheritedPods(volume, last);
+    new RestoreFit(client, claim, group, nodes, transfer).check(destination.othersFollow()).forEach(destination.warn());
     return start(volume, transfer, new TransferSecret.Content("", Repository.NONE, Map.of(), pods, Map.of()));
   }
 
   /** Returns the saved pods of the transfer that is being replaced. Throws if the volume has another one by now. */
-  private Map<String, JsonNode> takeOver(PersistentVolume volume, @Nullable TransferState previous) throws IOException {
+  private Map<String, JsonNode> inheritedPods(PersistentVolume volume, @Nullable TransferState previous)
+      throws IOException {
     var stuck = Transfer.running(volume);
     if (stuck.isPresent() && (previous == null || !stuck.get().equals(previous.transfer()))) {
-      throw busy(volume, stuck.get());
+      throw busyError(volume, stuck.get());
     }
     return stuck.map(replaced -> new TransferSecret(client, replaced.id()).pods()).orElse(Map.of());
   }
@@ -197,8 +198,8 @@ public record Transfers(RestClient client) {
   }
 
   /** Prefers the claim's node, then the node of its pods' other volumes, then the node that wrote the copy. */
-  private String usualNode(ClaimGroup group, TargetPlan plan, Copy copy) {
-    return group.volumes().stream().map(ClaimGroup::comingNode)
+  private String defaultNode(ClaimGroup group, TargetPlan plan, BackupCopy copy) {
+    return group.volumes().stream().map(ClaimGroup::eventualNode)
         .filter(node -> new Agents(client).isUp(node)).findFirst()
         .or(() -> client.list(Node.TYPE, Selection.ofFields("metadata.name=" + copy.node())).stream()
             .filter(node -> plan.obstacle(node).isEmpty()).map(Node::name).findFirst())
@@ -214,7 +215,7 @@ public record Transfers(RestClient client) {
   }
 
   /** The store's current revision. The volume's resourceVersion may be older than the last restore of the cluster. */
-  private String version() {
+  private String storeRevision() {
     return client.list(ResourceTypes.PERSISTENT_VOLUMES, Selection.ofFields("metadata.name=none")).resourceVersion();
   }
 
@@ -223,7 +224,7 @@ public record Transfers(RestClient client) {
     secret.create(content);
     try {
       return (transfer.newClaim() ? client.create(PersistentVolume.TYPE, "", volume)
-          : client.update(PersistentVolume.TYPE, transfer.annotate(RestoreHistory.keep(volume.copy())))).name();
+          : client.update(PersistentVolume.TYPE, transfer.annotate(RestoreHistory.annotate(volume.copy())))).name();
     } catch (Refusal refusal) {
       if (refusal.code() < 500) { // otherwise the write may have succeeded
         secret.delete();
@@ -278,7 +279,7 @@ public record Transfers(RestClient client) {
         + " volume; choose a claim that \"keelson volumes\" lists, or restore into a new one with --to"));
   }
 
-  private static IOException busy(PersistentVolume volume, Transfer running) {
+  private static IOException busyError(PersistentVolume volume, Transfer running) {
     var claim = PersistentVolumes.claim(volume);
     return new IOException("claim " + claim + " is being " + (running.isMove() ? "moved" : "restored")
         + " to node " + running.target() + "; wait for that, or run \"keelson volumes cancel " + claim + "\"");
@@ -288,7 +289,7 @@ public record Transfers(RestClient client) {
     return PersistentVolumes.localNode(volume).orElseThrow();
   }
 
-  private static String random(int length) {
+  private static String randomHex(int length) {
     var bytes = new byte[length];
     RANDOM.nextBytes(bytes);
     return HexFormat.of().formatHex(bytes);

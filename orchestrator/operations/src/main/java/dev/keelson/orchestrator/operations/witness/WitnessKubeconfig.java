@@ -6,7 +6,7 @@ import dev.keelson.api.etcd.local.LocalMember;
 import dev.keelson.base.Causes;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.operations.status.ClusterMember;
-import dev.keelson.orchestrator.pki.CertificateForm;
+import dev.keelson.orchestrator.pki.CertificateSpec;
 import dev.keelson.orchestrator.pki.KeyFlags;
 import dev.keelson.orchestrator.pki.PkiDirectory;
 import dev.keelson.orchestrator.pki.PkiLimits;
@@ -27,17 +27,17 @@ public final class WitnessKubeconfig {
   private static final Logger LOG = LoggerFactory.getLogger(WitnessKubeconfig.class);
   /** While the members stay the same, a check only reads their list from memory. */
   private static final Duration PERIOD = Duration.ofSeconds(10);
-  private static final Duration RESPONSE_MAX = Duration.ofSeconds(3);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
 
   private final RunningMember member;
-  private final ServerDirectory directory;
+  private final ApiUrlFile urlFile;
   private final PkiDirectory pki;
   private final Path file;
   private String server;
 
   public WitnessKubeconfig(RunningMember member, Path dataDirectory, PkiDirectory pki, Path file) {
     this.member = member;
-    this.directory = new ServerDirectory(dataDirectory, other -> apiUrl(member, other));
+    this.urlFile = new ApiUrlFile(dataDirectory, other -> apiUrl(member, other));
     this.pki = pki;
     this.file = file;
     this.server = "";
@@ -58,7 +58,7 @@ public final class WitnessKubeconfig {
   }
 
   private void refresh() throws IOException {
-    choose(directory.refresh(member.members().listLocally().join().stream()
+    choose(urlFile.refresh(member.members().listLocally().join().stream()
         .filter(other -> other.id() != member.members().selfId() && !other.learner()).toList()));
   }
 
@@ -71,14 +71,14 @@ public final class WitnessKubeconfig {
 
   private void write(String url) throws IOException {
     pki.ensureKubeconfig(file, url, pki.ensure(KeyFlags.NONE, ServingNames.ofApiServer("localhost", List.of())),
-        CertificateForm.client("kubernetes-admin", List.of("system:masters"), PkiLimits.LIFETIME));
+        CertificateSpec.client("kubernetes-admin", List.of("system:masters"), PkiLimits.LIFETIME));
   }
 
   private static Optional<String> apiUrl(RunningMember member, LocalMember other) {
     try {
       var entry = JsonNodeFactory.instance.objectNode();
       other.peerUrls().forEach(entry.putArray("peerURLs")::add);
-      entry.set("report", member.reports().of(other, RESPONSE_MAX));
+      entry.set("report", member.reports().fetchReport(other, RESPONSE_TIMEOUT));
       return new ClusterMember(entry).apiUrl();
     } catch (IOException down) {
       return Optional.empty();

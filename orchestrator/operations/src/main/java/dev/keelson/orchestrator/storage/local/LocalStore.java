@@ -9,12 +9,12 @@ import dev.keelson.orchestrator.status.Details;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.Attachment;
-import dev.keelson.orchestrator.storage.Found;
+import dev.keelson.orchestrator.storage.GetResult;
 import dev.keelson.orchestrator.storage.Keys;
 import dev.keelson.orchestrator.storage.Limits;
 import dev.keelson.orchestrator.storage.ObjectStore;
-import dev.keelson.orchestrator.storage.PageAnswer;
 import dev.keelson.orchestrator.storage.PageQuery;
+import dev.keelson.orchestrator.storage.PageResult;
 import dev.keelson.orchestrator.storage.SharedLeases;
 import dev.keelson.orchestrator.storage.StoreRefusals;
 import dev.keelson.orchestrator.storage.StoreWatch;
@@ -35,7 +35,7 @@ import java.util.function.Function;
  * Closing it does not stop the member.
  */
 public final class LocalStore implements ObjectStore {
-  private static final byte[] THIS_KEY_ALONE = new byte[0];
+  private static final byte[] NO_RANGE_END = new byte[0];
 
   private final LocalKv kv;
   private final SharedLeases leases;
@@ -49,13 +49,13 @@ public final class LocalStore implements ObjectStore {
   public LocalStore(LocalKv kv, InstantSource time, BooleanSupplier joined) {
     this.joined = joined;
     this.kv = kv;
-    this.leases = new SharedLeases(seconds -> done(kv.grantLease(seconds)), time);
+    this.leases = new SharedLeases(seconds -> await(kv.grantLease(seconds)), time);
   }
 
   @Override
-  public Found get(String key) {
-    LocalRange range = done(kv.range(Keys.bytes(key), THIS_KEY_ALONE, 1, 0));
-    return new Found(range.rows().stream().findFirst().map(LocalStore::stored), range.revision());
+  public GetResult get(String key) {
+    LocalRange range = await(kv.range(Keys.bytes(key), NO_RANGE_END, 1, 0));
+    return new GetResult(range.rows().stream().findFirst().map(LocalStore::stored), range.revision());
   }
 
   @Override
@@ -78,7 +78,7 @@ public final class LocalStore implements ObjectStore {
   /** Writes under the thread's fence. If the write fails although the key is as expected, the fence rejected it. */
   private LocalSwap write(long expectedRevision, Function<LocalKv, CompletableFuture<LocalSwap>> change) {
     var token = StoreFence.current();
-    var swap = done(change.apply(token.map(held -> kv.fencedBy(Keys.bytes(held.key()), held.revision())).orElse(kv)));
+    var swap = await(change.apply(token.map(held -> kv.fencedBy(Keys.bytes(held.key()), held.revision())).orElse(kv)));
     if (token.isPresent() && !swap.done() && swap.current().map(LocalRow::modRevision).orElse(0L) == expectedRevision) {
       token.get().lost().set(true);
       throw new Refusal(Reason.SERVICE_UNAVAILABLE, "this server is no longer the elected leader", Details.NONE);
@@ -92,21 +92,21 @@ public final class LocalStore implements ObjectStore {
 
   @Override
   public boolean renew(String key) {
-    return done(kv.renew(Keys.bytes(key)));
+    return await(kv.renew(Keys.bytes(key)));
   }
 
   @Override
   public void deleteRange(String from, String to) {
-    done(kv.deleteRange(Keys.bytes(from), Keys.bytes(to)));
+    await(kv.deleteRange(Keys.bytes(from), Keys.bytes(to)));
   }
 
   @Override
-  public boolean hasSpare(int bytes) {
-    return kv.hasSpare(bytes);
+  public boolean hasSpareQuota(int bytes) {
+    return kv.hasSpareQuota(bytes);
   }
 
   @Override
-  public boolean isDiskShort() {
+  public boolean isDiskNearlyFull() {
     return kv.isDiskShort();
   }
 
@@ -116,20 +116,20 @@ public final class LocalStore implements ObjectStore {
   }
 
   @Override
-  public PageAnswer page(PageQuery query) {
+  public PageResult page(PageQuery query) {
     int limit = query.limit() == 0 ? Limits.PAGE_ROWS : query.limit();
     try {
       LocalRange range =
           kv.range(Keys.bytes(query.from()), Keys.end(query.prefix()), limit, query.revision()).join();
-      return new PageAnswer.Page(range.rows().stream().map(LocalStore::stored).toList(), range.revision(),
+      return new PageResult.Page(range.rows().stream().map(LocalStore::stored).toList(), range.revision(),
           range.more(), range.count());
     } catch (CompletionException failed) {
       Status status = Errors.status(failed);
       if (StoreRefusals.isCompacted(status)) {
-        return new PageAnswer.Compacted();
+        return new PageResult.Compacted();
       }
       if (StoreRefusals.isFuture(status)) {
-        return new PageAnswer.Future();
+        return new PageResult.Future();
       }
       throw StoreRefusals.of(status);
     }
@@ -137,17 +137,17 @@ public final class LocalStore implements ObjectStore {
 
   @Override
   public long count(String prefix) {
-    return done(kv.count(Keys.bytes(prefix), Keys.end(prefix)));
+    return await(kv.count(Keys.bytes(prefix), Keys.end(prefix)));
   }
 
   @Override
   public long currentRevision() {
-    return done(kv.revision());
+    return await(kv.revision());
   }
 
   @Override
   public void probe() {
-    done(kv.probe());
+    await(kv.probe());
   }
 
   @Override
@@ -190,13 +190,14 @@ public final class LocalStore implements ObjectStore {
   }
 
   private static Swap swap(LocalSwap swap) {
-    return swap.done() ? new Swap.Made(swap.revision()) : new Swap.Lost(swap.current().map(LocalStore::stored));
+    return swap.done() ? new Swap.Succeeded(swap.revision())
+        : new Swap.Conflict(swap.current().map(LocalStore::stored));
   }
 
   /** Waits for the member's response, and converts its errors to refusals. */
-  public static <T> T done(CompletableFuture<T> answer) {
+  public static <T> T await(CompletableFuture<T> response) {
     try {
-      return answer.join();
+      return response.join();
     } catch (CompletionException failed) {
       throw StoreRefusals.of(Errors.status(failed));
     }

@@ -49,7 +49,7 @@ public final class StoreFence implements Fence {
 
   @Override
   public boolean claim(long read) {
-    if (store.replace(key, identity.getBytes(StandardCharsets.UTF_8), read) instanceof Swap.Made(long revision)) {
+    if (store.replace(key, identity.getBytes(StandardCharsets.UTF_8), read) instanceof Swap.Succeeded(long revision)) {
       claimed = new Token(key, revision, new AtomicBoolean());
       return true;
     }

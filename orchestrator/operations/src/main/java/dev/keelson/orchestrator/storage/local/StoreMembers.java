@@ -7,7 +7,7 @@ import java.util.List;
 /** Blocking calls to list and change the store's members. Failures are thrown as refusals, as in {@link LocalStore}. */
 public record StoreMembers(LocalMembers local) {
   public List<LocalMember> list() {
-    return LocalStore.done(local.list());
+    return LocalStore.await(local.list());
   }
 
   public boolean isConnected(long id) {
@@ -15,21 +15,21 @@ public record StoreMembers(LocalMembers local) {
   }
 
   public long addLearner(List<String> peerUrls) {
-    return LocalStore.done(local.addLearner(peerUrls));
+    return LocalStore.await(local.addLearner(peerUrls));
   }
 
-  public void move(long id, List<String> peerUrls) {
-    LocalStore.done(local.move(id, peerUrls));
+  public void updatePeerUrls(long id, List<String> peerUrls) {
+    LocalStore.await(local.updatePeerUrls(id, peerUrls));
   }
 
   public void remove(long id) {
-    LocalStore.done(local.remove(id));
+    LocalStore.await(local.remove(id));
   }
 
   /** Makes this member a voter, unless it is one. The store refuses until the member has caught up. */
   public void promoteSelf() {
     if (list().stream().noneMatch(member -> member.id() == local.selfId() && !member.learner())) {
-      LocalStore.done(local.promote(local.selfId()));
+      LocalStore.await(local.promote(local.selfId()));
     }
   }
 }

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.storage.local;
 
 import dev.keelson.api.etcd.local.LocalMembers;
-import dev.keelson.orchestrator.client.election.Servers;
+import dev.keelson.orchestrator.client.election.ServerHealth;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * reports a loss: it is in contact with a majority, so two servers that merely cannot reach each other do not take
  * Leases from each other. Thread-safe.
  */
-public final class StoreServers implements Servers {
+public final class StoreServers implements ServerHealth {
   private final LocalMembers members;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile Map<String, State> lost = Map.of();
@@ -35,7 +35,7 @@ public final class StoreServers implements Servers {
   }
 
   /** This server leaves its Leases to others while one of these members is connected. An empty list ends that. */
-  public void leaveTo(List<Long> memberIds) {
+  public void yieldLeasesTo(List<Long> memberIds) {
     successors = List.copyOf(memberIds);
     listeners.forEach(Runnable::run);
   }
@@ -47,7 +47,7 @@ public final class StoreServers implements Servers {
 
   @Override
   public boolean isAlone() {
-    return LocalStore.done(members.listLocally()).size() == 1;
+    return LocalStore.await(members.listLocally()).size() == 1;
   }
 
   @Override

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.base.worker.SteppedWorkers;
 import dev.keelson.orchestrator.fixture.TokenKeyFiles;
-import dev.keelson.orchestrator.pki.AuthorityRotation;
+import dev.keelson.orchestrator.pki.CaRotation;
 import dev.keelson.orchestrator.pki.Issuer;
 import dev.keelson.orchestrator.pki.KeyFlags;
 import dev.keelson.orchestrator.pki.PkiDirectory;
@@ -56,7 +56,7 @@ final class ExpiryWarningsTest {
     assertEquals("Certificate " + pki.resolve("ca.crt") + " of server a expires at 2036-12-29T00:00:00Z: run"
         + " \"keelson certs rotate-ca\"", due.getFirst());
 
-    var rotation = new AuthorityRotation(issuer, () -> now);
+    var rotation = new CaRotation(issuer, () -> now);
     SharedKeyFiles.change(pki, rotation.trust(SharedKeyFiles.read(pki)));
     SharedKeyFiles.change(pki, rotation.sign(SharedKeyFiles.read(pki)));
     assertTrue(warnings(3621, Map.of()).getFirst().endsWith("rotate-ca --finish\""));

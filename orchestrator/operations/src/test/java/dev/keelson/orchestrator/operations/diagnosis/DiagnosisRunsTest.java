@@ -79,7 +79,7 @@ final class DiagnosisRunsTest {
   @Test
   void one_user_cannot_fill_the_queue() {
     gate.drainPermits();
-    for (int i = 0; i < DiagnosisRuns.OF_ONE_USER_MAX; i++) {
+    for (int i = 0; i < DiagnosisRuns.RUNS_PER_USER_MAX; i++) {
       assertTrue(refusal("alice", "n" + i).contains("still running"));
     }
     assertTrue(refusal("alice", "more").contains("too many"));

@@ -41,10 +41,10 @@ final class FileDirectoryTest {
   void a_transfer_resumes_after_a_restart_and_then_no_pass_is_scheduled() throws Exception {
     assertTrue(started().write(FILE, 0, "a".getBytes(UTF_8)));
     var files = started();
-    assertEquals(Optional.empty(), files.pass(LISTED));
+    assertEquals(Optional.empty(), files.reconcile(LISTED));
     assertEquals(List.of(1L, 2L), fetched);
     assertTrue(files.has(FILE));
-    assertEquals(Optional.empty(), files.pass(EMPTY));
+    assertEquals(Optional.empty(), files.reconcile(EMPTY));
     assertFalse(files.has(FILE));
   }
 
@@ -53,19 +53,19 @@ final class FileDirectoryTest {
     Files.createFile(directory.resolve("notes"));
     assertTrue(started().write(FILE, 0, "a".getBytes(UTF_8)));
     var files = started();
-    now = now.plus(files.pass(EMPTY).orElseThrow());
+    now = now.plus(files.reconcile(EMPTY).orElseThrow());
     assertEquals(2, requireNonNull(directory.toFile().list()).length);
-    assertEquals(Optional.empty(), files.pass(EMPTY));
+    assertEquals(Optional.empty(), files.reconcile(EMPTY));
     assertEquals(List.of("notes"), List.of(requireNonNull(directory.toFile().list())));
   }
 
   @Test
   void a_file_that_is_uploaded_again_survives_the_removal_of_its_old_entry() throws Exception {
     var files = started();
-    var _ = files.pass(LISTED);
+    var _ = files.reconcile(LISTED);
     assertFalse(files.write(FILE, 0, "abc".getBytes(UTF_8)));
-    var _ = files.pass(LISTED);
-    var _ = files.pass(EMPTY);
+    var _ = files.reconcile(LISTED);
+    var _ = files.reconcile(EMPTY);
     assertTrue(files.has(FILE));
   }
 }

@@ -19,7 +19,7 @@ class JoinDefaultsTest {
   private Settings settings(boolean joins, Map<String, String> environment, String... flags) throws Exception {
     var arguments = Stream.concat(Stream.of("--data-dir=" + data), Stream.of(flags)).toList();
     return read(new JoinDefaults(arguments, environment)
-        .complete(read(arguments, environment), joins, "North", "10.0.0.2"), environment);
+        .withDefaults(read(arguments, environment), joins, "North", "10.0.0.2"), environment);
   }
 
   private static Settings read(List<String> arguments, Map<String, String> environment) throws Exception {

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.api.etcd.local.LocalMember;
-import dev.keelson.orchestrator.operations.join.RepairAnswer.Verdict;
 import dev.keelson.orchestrator.operations.join.RepairPlan.Repair;
+import dev.keelson.orchestrator.operations.join.RepairResponse.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

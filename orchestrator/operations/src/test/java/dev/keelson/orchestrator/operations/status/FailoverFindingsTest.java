@@ -55,7 +55,7 @@ final class FailoverFindingsTest {
 
   @Test
   void a_lost_machine_is_listed_with_its_evidence_and_its_fencing() throws IOException {
-    report.nodes(new ObjectMapper().readTree("""
+    report.addNodes(new ObjectMapper().readTree("""
         [{"metadata": {"name": "a"}, "spec": {"taints": [{"key": "keelson.dev/fenced", "effect": "NoSchedule"}]},
           "status": {"conditions": [{"type": "Ready", "status": "Unknown", "reason": "MachineLost",
             "message": "No response to m1 and m2."}]}},

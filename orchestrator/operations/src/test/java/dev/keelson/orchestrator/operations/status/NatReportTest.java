@@ -16,7 +16,7 @@ final class NatReportTest {
       "none, '', HEALTHY"})
   void nat_between_nodes_needs_wireguard(String mode, String otherRouter, Health expected) throws IOException {
     var report = new Report(Instant.EPOCH);
-    report.nodes(List.of(node("a", mode, "203.0.113.1"), node("b", mode, otherRouter)));
+    report.addNodes(List.of(node("a", mode, "203.0.113.1"), node("b", mode, otherRouter)));
     assertEquals(expected, report.health());
     assertEquals("Ready,BehindNAT", report.list("nodes").findValuesAsText("status").getFirst());
   }

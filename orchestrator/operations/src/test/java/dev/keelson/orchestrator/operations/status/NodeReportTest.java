@@ -22,7 +22,7 @@ final class NodeReportTest {
       """)
   void a_broken_pod_network_is_named(String ofA, String ofB, String ofC, Health health, String problem) {
     var report = new Report(Instant.EPOCH);
-    report.nodes(List.of(node("a", ofA), node("b", ofB), node("c", ofC)));
+    report.addNodes(List.of(node("a", ofA), node("b", ofB), node("c", ofC)));
     assertEquals(health, report.health());
     assertEquals(problem, report.list("problems").valueStream().map(text -> text.asText().replaceFirst(";.*", ""))
         .collect(Collectors.joining()));
@@ -34,7 +34,7 @@ final class NodeReportTest {
     node.editStatus().editConditions()
         .add(NodeCondition.empty().setType("SelfTestFailed").setStatus("True").setMessage("the disk is slow"));
     var report = new Report(Instant.EPOCH);
-    report.nodes(List.of(node));
+    report.addNodes(List.of(node));
     assertEquals(Health.DEGRADED, report.health());
     assertEquals("Node a has stalled: the disk is slow; check that machine.", report.list("problems").path(0).asText());
   }

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
-import dev.keelson.orchestrator.volume.data.Audit;
+import dev.keelson.orchestrator.volume.data.BackupCopy;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
-import dev.keelson.orchestrator.volume.data.Copy;
+import dev.keelson.orchestrator.volume.data.RepositoryHealth;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class VolumeFindingsTest {
 
   private static BackupRecord backups(String volume, String... times) {
     return new BackupRecord(volume, "ns", volume, "local", List.of(), false, Map.of(),
-        Stream.of(times).map(time -> new Copy("s", time, "/b", "s1", "n1", 1, false)).toList());
+        Stream.of(times).map(time -> new BackupCopy("s", time, "/b", "s1", "n1", 1, false)).toList());
   }
 
   @Test
@@ -56,7 +56,7 @@ final class VolumeFindingsTest {
   @Test
   void a_lost_snapshot_is_a_problem_while_its_claim_exists() {
     var lost = backups("a", "2027-01-01T00:00:00Z")
-        .withAudit("/b", _ -> new Audit(List.of("s"), "it is missing", "", 0));
+        .withAudit("/b", _ -> new RepositoryHealth(List.of("s"), "it is missing", "", 0));
     Map.of("Bound", Health.DEGRADED, "Released", Health.HEALTHY).forEach((phase, health) -> {
       var report = new Report(Instant.EPOCH);
       VolumeFindings.add(report, VIEW, List.of(volume("a", VolumeAnnotations.LOCAL_PROVISIONER, phase)),
@@ -92,8 +92,9 @@ final class VolumeFindingsTest {
   @CsvSource({"/scheduled, /new, DEGRADED", "/old, /old, DEGRADED", "/old, /new, HEALTHY"})
   void a_repository_that_another_has_replaced_only_warns(String base, String newest, Health health) {
     var record = backups("a").withCopies(Stream.of(newest, base)
-        .map(place -> new Copy(place, "2027-01-01T00:00:00Z", place, "s1", "n1", 1, false)).toList());
-    for (var audit : List.of(new Audit(List.of(base), "why", "", 0), Audit.NONE.notChecked("why", false))) {
+        .map(place -> new BackupCopy(place, "2027-01-01T00:00:00Z", place, "s1", "n1", 1, false)).toList());
+    for (var audit
+        : List.of(new RepositoryHealth(List.of(base), "why", "", 0), RepositoryHealth.NONE.notChecked("why", false))) {
       var report = new Report(Instant.EPOCH);
       VolumeFindings.add(report, VIEW, List.of(volume("a", VolumeAnnotations.LOCAL_PROVISIONER, "Bound")),
           List.of(record.withAudit(base, _ -> audit)));

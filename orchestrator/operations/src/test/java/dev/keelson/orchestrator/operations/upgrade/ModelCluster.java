@@ -10,9 +10,9 @@ import dev.keelson.orchestrator.operations.status.MemberHealth;
 import dev.keelson.orchestrator.operations.status.ServerView;
 import dev.keelson.orchestrator.operations.upgrade.Machine.Role;
 import dev.keelson.orchestrator.operations.upgrade.Observation.Presence;
-import dev.keelson.orchestrator.upgrade.Facts;
-import dev.keelson.orchestrator.upgrade.Order;
+import dev.keelson.orchestrator.upgrade.MachineReport;
 import dev.keelson.orchestrator.upgrade.PackageKind;
+import dev.keelson.orchestrator.upgrade.UpgradeOrder;
 import dev.keelson.orchestrator.value.RecordJson;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,8 +32,8 @@ final class ModelCluster {
   final Set<String> removed = new HashSet<>();
   final Set<String> repaired = new HashSet<>();
   final Set<String> switchedOff = new HashSet<>();
-  final Map<String, Facts.State> failsAfter = new HashMap<>();
-  final Map<String, Facts> facts = new LinkedHashMap<>();
+  final Map<String, MachineReport.State> failsAfter = new HashMap<>();
+  final Map<String, MachineReport> facts = new LinkedHashMap<>();
   final List<String> installations = new ArrayList<>();
   int format = 3;
   int newestFormat = 3;
@@ -41,7 +41,7 @@ final class ModelCluster {
 
   ModelCluster(String... names) {
     for (var name : names) {
-      set(name, "2", "1", "", Facts.State.NONE);
+      set(name, "2", "1", "", MachineReport.State.NONE);
     }
   }
 
@@ -50,8 +50,9 @@ final class ModelCluster {
         new SharedFile((arch.equals("amd64") ? "a" : "b").repeat(64), size));
   }
 
-  void set(String name, String version, String previous, String order, Facts.State state) {
-    facts.put(name, new Facts(name, new Facts.Installed(version, name.endsWith("arm") ? "arm64" : "amd64",
+  void set(String name, String version, String previous, String order, MachineReport.State state) {
+    facts.put(name,
+        new MachineReport(name, new MachineReport.Installed(version, name.endsWith("arm") ? "arm64" : "amd64",
         PackageKind.DEB, "/usr", 1 << 20, previous), "", false, order, state, "it\nbroke"));
   }
 
@@ -63,18 +64,18 @@ final class ModelCluster {
   }
 
   Upgrade settle() {
-    for (int i = 0; i < 100 && last.orElseThrow().continues(); i++) {
-      turn(NextStep.SILENCE_MAX);
+    for (int i = 0; i < 100 && last.orElseThrow().isInProgress(); i++) {
+      turn(NextStep.RECONNECT_TIMEOUT);
     }
     return last.orElseThrow();
   }
 
   Upgrade turn(Duration unchanged) {
     var plan = NextStep.afterRepairs(last.orElseThrow(), new Quorum(members()));
-    var due = NextStep.due(plan).stream().map(Step::machine).toList();
+    var due = NextStep.toPoll(plan).stream().map(Step::machine).toList();
     due.stream().filter(machine -> !off.contains(machine.name()))
         .forEach(machine -> plan.orderFor(machine::equals).ifPresent(order -> follow(machine.name(), order)));
-    assertTrue(facts.values().stream().filter(each -> each.state() == Facts.State.INSTALLING).count() <= 1);
+    assertTrue(facts.values().stream().filter(each -> each.state() == MachineReport.State.INSTALLING).count() <= 1);
     var next = NextStep.advance(plan, due.stream().map(machine -> observe(machine.name())).toList(),
         new Quorum(members()), unchanged);
     last = Records.decode(Records.encode(next), Upgrade.class);
@@ -82,17 +83,17 @@ final class ModelCluster {
     return next;
   }
 
-  private void follow(String name, Order order) {
+  private void follow(String name, UpgradeOrder order) {
     var now = requireNonNull(facts.get(name));
     assertEquals(order.rollback() ? "" : deb("", now.arch(), 1).file().sha256(), order.sha256());
-    var state = now.orderId().equals(order.id()) ? now.state() : Facts.State.NONE;
-    var next = state == failsAfter.get(name) ? Facts.State.FAILED : switch (state) {
-      case NONE -> Facts.State.STAGING;
-      case STAGING, STAGED -> order.install() ? Facts.State.INSTALLING : Facts.State.STAGED;
-      case INSTALLING -> Facts.State.DONE;
+    var state = now.orderId().equals(order.id()) ? now.state() : MachineReport.State.NONE;
+    var next = state == failsAfter.get(name) ? MachineReport.State.FAILED : switch (state) {
+      case NONE -> MachineReport.State.STAGING;
+      case STAGING, STAGED -> order.install() ? MachineReport.State.INSTALLING : MachineReport.State.STAGED;
+      case INSTALLING -> MachineReport.State.DONE;
       case DONE, FAILED -> state;
     };
-    if (next == Facts.State.DONE) {
+    if (next == MachineReport.State.DONE) {
       installations.add(name);
       set(name, order.version(), order.rollback() ? "" : now.version(), order.id(), next);
     } else {
@@ -104,11 +105,12 @@ final class ModelCluster {
     var machine = name.startsWith("n") ? Machine.node(name)
         : new Machine(name, name.startsWith("w") ? Role.WITNESS : Role.SERVER, id(name));
     if (earlier.contains(name) || removed.contains(name)) {
-      return Observation.without(machine, earlier.contains(name) ? Presence.EARLIER : Presence.REMOVED, "0.1.0");
+      return Observation.withoutFacts(machine, earlier.contains(name) ? Presence.EARLIER : Presence.REMOVED, "0.1.0");
     }
     var now = requireNonNull(facts.get(name));
     return off.contains(name) ? Observation.off(machine, "2", "unreachable") : Observation.of(machine,
-        new Facts(name, now.installed(), "", switchedOff.contains(name), now.orderId(), now.state(), now.message()));
+        new MachineReport(name, now.installed(), "", switchedOff.contains(name), now.orderId(), now.state(),
+            now.message()));
   }
 
   private String id(String name) {

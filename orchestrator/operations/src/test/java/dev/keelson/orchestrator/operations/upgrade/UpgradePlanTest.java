@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.operations.upgrade.Step.State;
 import dev.keelson.orchestrator.operations.upgrade.Upgrade.Phase;
-import dev.keelson.orchestrator.upgrade.Facts;
+import dev.keelson.orchestrator.upgrade.MachineReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -57,9 +57,9 @@ final class UpgradePlanTest {
   @Test
   void nothing_is_installed_if_the_last_of_many_machines_refuses_its_package() {
     for (int i = 2; i <= 20; i++) {
-      cluster.set("n" + i, "2", "", "", Facts.State.NONE);
+      cluster.set("n" + i, "2", "", "", MachineReport.State.NONE);
     }
-    cluster.failsAfter.put("n20", Facts.State.STAGING);
+    cluster.failsAfter.put("n20", MachineReport.State.STAGING);
     cluster.start(AMD, ARM);
     assertEquals(Optional.of("stopped at n20: it broke"), cluster.settle().failure());
     assertEquals(List.of(), cluster.installations);
@@ -67,7 +67,7 @@ final class UpgradePlanTest {
 
   @Test
   void a_failure_stops_the_upgrade_and_a_rollback_undoes_only_what_it_has_changed() {
-    cluster.failsAfter.put("s2", Facts.State.INSTALLING);
+    cluster.failsAfter.put("s2", MachineReport.State.INSTALLING);
     cluster.start(AMD, ARM);
     assertEquals(Optional.empty(), cluster.settle().orderFor(_ -> true));
     assertEquals("2", cluster.start().version());
@@ -84,10 +84,10 @@ final class UpgradePlanTest {
     cluster.start(AMD, ARM);
     cluster.off.add("s2");
     assertTrue(cluster.settle().waitingFor().contains("would cost the quorum"));
-    assertEquals(Phase.RUNNING, cluster.turn(NextStep.STEP_MAX).phase());
+    assertEquals(Phase.RUNNING, cluster.turn(NextStep.STEP_TIMEOUT).phase());
     assertEquals(List.of(), cluster.installations);
     cluster.off.clear();
-    assertEquals(5, cluster.settle().in(State.DONE).size());
+    assertEquals(5, cluster.settle().stepsIn(State.DONE).size());
   }
 
   @Test
@@ -96,7 +96,7 @@ final class UpgradePlanTest {
     cluster.off.add("s2");
     cluster.settle();
     cluster.off.clear();
-    cluster.set("s2", "2", "", "cancelled", Facts.State.INSTALLING);
+    cluster.set("s2", "2", "", "cancelled", MachineReport.State.INSTALLING);
     assertEquals(Phase.RUNNING, cluster.settle().phase());
     assertEquals(List.of(), cluster.installations);
   }
@@ -107,32 +107,32 @@ final class UpgradePlanTest {
     five.off.addAll(List.of("s2", "n1", "n2", "n-arm"));
     five.start(AMD);
     assertEquals(Phase.WAITING, five.settle().phase());
-    assertEquals(five.settle(), five.turn(NextStep.STEP_MAX));
+    assertEquals(five.settle(), five.turn(NextStep.STEP_TIMEOUT));
     five.off.clear();
     five.removed.add("n2");
     assertEquals(Phase.COMPLETE, five.settle().phase());
     assertEquals(List.of("s1", "s3", "s4", "s5", "s2", "n1"), five.installations);
-    assertTrue(five.settle().in(State.MANUAL).getFirst().note().contains("no package for n-arm"));
+    assertTrue(five.settle().stepsIn(State.MANUAL).getFirst().note().contains("no package for n-arm"));
   }
 
   @Test
   void a_short_silence_does_not_end_the_upgrade() {
     var single = new ModelCluster("s1", "n1");
-    single.set("s1", "3", "", "", Facts.State.NONE);
+    single.set("s1", "3", "", "", MachineReport.State.NONE);
     single.start(AMD);
     single.off.add("n1");
     assertEquals(Phase.RUNNING, single.turn(Duration.ZERO).phase());
-    assertEquals(Phase.WAITING, single.turn(NextStep.SILENCE_MAX).phase());
+    assertEquals(Phase.WAITING, single.turn(NextStep.RECONNECT_TIMEOUT).phase());
   }
 
   @Test
   void a_machine_that_stays_silent_after_its_order_stops_the_upgrade() {
     cluster.start(AMD, ARM);
     cluster.turn(Duration.ZERO);
-    assertEquals(1, cluster.turn(Duration.ZERO).in(State.INSTALLING).size());
+    assertEquals(1, cluster.turn(Duration.ZERO).stepsIn(State.INSTALLING).size());
     cluster.off.add("w");
     assertEquals(Phase.RUNNING, cluster.settle().phase());
-    assertTrue(cluster.turn(NextStep.STEP_MAX).failure().orElseThrow()
+    assertTrue(cluster.turn(NextStep.STEP_TIMEOUT).failure().orElseThrow()
         .startsWith("stopped at w: it has reported no result"));
   }
 
@@ -144,7 +144,7 @@ final class UpgradePlanTest {
     single.switchedOff.remove("s1");
     single.earlier.add("n2");
     single.start(AMD);
-    assertEquals(2, single.settle().in(State.MANUAL).size());
+    assertEquals(2, single.settle().stepsIn(State.MANUAL).size());
     assertEquals(List.of("s1", "n3"), single.installations);
     cluster.earlier.add("s2");
     refuses(cluster, "the release of s2", AMD, ARM);

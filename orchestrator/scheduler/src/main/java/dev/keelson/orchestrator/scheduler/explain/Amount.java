@@ -6,7 +6,7 @@ import java.math.BigDecimal;
 /** Formats amounts of resources as in a pod's requests. */
 public final class Amount {
   private static final long MEBIBYTE = 1 << 20;
-  private static final long CPU = 1000;
+  private static final long MILLI_PER_CPU = 1000;
 
   private Amount() {}
 
@@ -16,26 +16,26 @@ public final class Amount {
 
   /** Formats an amount with its resource: "64 CPUs", "1500m CPU" or "2Gi memory". */
   public static String withLabel(String resource, long amount) {
-    boolean plural = resource.equals("cpu") && amount % CPU == 0 && amount != CPU;
+    boolean plural = resource.equals("cpu") && amount % MILLI_PER_CPU == 0 && amount != MILLI_PER_CPU;
     return text(resource, amount) + " " + label(resource) + (plural ? "s" : "");
   }
 
   /** Formats an amount without rounding. {@code cpu} is in thousandths. */
   static String text(String resource, long amount) {
     if (resource.equals("cpu")) {
-      return amount % CPU == 0 ? Long.toString(amount / CPU) : amount + "m";
+      return amount % MILLI_PER_CPU == 0 ? Long.toString(amount / MILLI_PER_CPU) : amount + "m";
     }
     var form = isBytes(resource) && amount % 1_000_000 != 0 ? Quantity.Form.BINARY : Quantity.Form.DECIMAL;
     return new Quantity(BigDecimal.valueOf(amount), form).text();
   }
 
   /** Rounds bytes down to whole mebibytes, so that a request of this size still fits. */
-  public static long down(String resource, long amount) {
+  public static long roundDown(String resource, long amount) {
     return isBytes(resource) && amount > MEBIBYTE ? amount - amount % MEBIBYTE : amount;
   }
 
   /** Rounds bytes up to whole mebibytes, so that freeing this much is enough. */
-  static long up(String resource, long amount) {
+  static long roundUp(String resource, long amount) {
     return isBytes(resource) ? Math.ceilDiv(amount, MEBIBYTE) * MEBIBYTE : amount;
   }
 

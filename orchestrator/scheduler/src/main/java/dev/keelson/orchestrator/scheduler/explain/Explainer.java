@@ -62,7 +62,7 @@ public final class Explainer {
   }
 
   private static Explanation fits(PodInfo pod, Snapshot snapshot, Matrix matrix, boolean restricted) {
-    var provisioning = Claims.provisioning(pod, snapshot.cluster());
+    var provisioning = ClaimObstacles.provisioning(pod, snapshot.cluster());
     if (!provisioning.isEmpty()) {
       return new Explanation(State.WAITING, "A volume is being provisioned for this pod",
           List.of("The scheduler has chosen a node, and binds the pod when its claims are bound."), List.of(),
@@ -86,8 +86,8 @@ public final class Explainer {
   }
 
   private static List<Obstacle> describe(Objection objection, PodInfo pod, Snapshot snapshot) {
-    return Claims.isRefusal(objection, pod, snapshot)
-        ? Claims.describe(objection, pod, snapshot.cluster()) : List.of(Reasons.describe(objection, pod));
+    return ClaimObstacles.rejectsAllNodes(objection, pod, snapshot)
+        ? ClaimObstacles.describe(objection, pod, snapshot.cluster()) : List.of(Reasons.describe(objection, pod));
   }
 
   private static Explanation blocked(PodInfo pod, Snapshot snapshot, Map<Objection, Integer> counts,

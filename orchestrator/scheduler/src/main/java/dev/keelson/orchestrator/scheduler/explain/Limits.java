@@ -14,7 +14,7 @@ final class Limits {
   private Limits() {}
 
   /** Truncates a text that quotes a pod's selectors, which may be of any length. */
-  static String clip(String text) {
+  static String truncate(String text) {
     return text.length() <= TEXT_MAX ? text : text.substring(0, TEXT_MAX) + "…";
   }
 }

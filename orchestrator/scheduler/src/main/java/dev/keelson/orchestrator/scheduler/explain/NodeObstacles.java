@@ -30,11 +30,11 @@ record NodeObstacles(PodInfo pod, NodeInfo node) {
       case NodeAffinity _ -> labels(general.problem());
       case NodePorts _ -> ports(general.problem());
       case NodeResourcesFit _ -> List.of(Reasons.resource(objection).map(name -> insufficient(general.problem(), name))
-          .orElseGet(() -> full(general.problem())));
+          .orElseGet(() -> podLimitReached(general.problem())));
       default -> List.of();
     };
     return specific.isEmpty()
-        ? List.of(new Obstacle(general.problem(), Limits.clip(detail.orElse(general.detail())), general.remedy()))
+        ? List.of(new Obstacle(general.problem(), Limits.truncate(detail.orElse(general.detail())), general.remedy()))
         : specific;
   }
 
@@ -51,20 +51,20 @@ record NodeObstacles(PodInfo pod, NodeInfo node) {
   private Obstacle insufficient(String problem, String resource) {
     long requested = pod.demand().requests().amount(resource);
     long allocatable = node.facts().allocatable().amount(resource);
-    long free = Amount.down(resource, Math.max(0, free(resource)));
+    long free = Amount.roundDown(resource, Math.max(0, free(resource)));
     var less = free == 0 ? "Remove the request for " + Amount.label(resource)
         : "Request at most " + Amount.withLabel(resource, free);
     var detail = "Requests " + Amount.withLabel(resource, requested) + "; " + Amount.text(resource, free) + " of "
-        + Amount.withLabel(resource, Amount.down(resource, allocatable)) + " is free";
+        + Amount.withLabel(resource, Amount.roundDown(resource, allocatable)) + " is free";
     if (requested > allocatable) {
       var larger = less + ", or add a node with at least " + Amount.withLabel(resource, requested) + ".";
-      return new Obstacle(problem, detail, new Remedy(larger, Reasons.own(pod)));
+      return new Obstacle(problem, detail, new Remedy(larger, Reasons.podTargets(pod)));
     }
-    var missing = Amount.withLabel(resource, Amount.up(resource, requested - free(resource)));
-    return new Obstacle(problem, detail, onBoth(less + ", or free " + missing + " on " + node.name() + "."));
+    var missing = Amount.withLabel(resource, Amount.roundUp(resource, requested - free(resource)));
+    return new Obstacle(problem, detail, forPodAndNode(less + ", or free " + missing + " on " + node.name() + "."));
   }
 
-  private Obstacle full(String problem) {
+  private Obstacle podLimitReached(String problem) {
     int excess = node.pods().size() - node.facts().podsMax() + 1;
     return new Obstacle(problem, "Runs " + node.pods().size() + " of at most " + node.facts().podsMax() + " pods",
         Remedy.of("Remove " + excess + (excess == 1 ? " pod" : " pods") + " from " + node.name()
@@ -87,7 +87,7 @@ record NodeObstacles(PodInfo pod, NodeInfo node) {
           var text = general.remedy().text();
           return new Obstacle(general.problem(), general.detail(), general.remedy().targets().isEmpty()
               ? Remedy.of(text, target())
-              : onBoth(text.replaceFirst("\\.$", ", or remove that taint from ") + node.name() + "."));
+              : forPodAndNode(text.replaceFirst("\\.$", ", or remove that taint from ") + node.name() + "."));
         }).toList();
   }
 
@@ -107,10 +107,11 @@ record NodeObstacles(PodInfo pod, NodeInfo node) {
     if (unmet.isEmpty()) {
       return List.of();
     }
-    var needs = Limits.clip(new LabelSelector(unmet).toString());
+    var needs = Limits.truncate(new LabelSelector(unmet).toString());
     var has = unmet.stream().map(Requirement::key).distinct().map(key -> node.facts().labels().containsKey(key)
         ? key + "=" + node.facts().labels().get(key) : "no label " + key).collect(Collectors.joining(", "));
-    return List.of(new Obstacle(problem, "Needs " + needs + "; has " + Limits.clip(has), onBoth("Label " + node.name()
+    return List.of(new Obstacle(problem, "Needs " + needs + "; has " + Limits.truncate(has),
+        forPodAndNode("Label " + node.name()
         + " to match " + needs + ", or change the pod's " + (wanted.required().isEmpty() ? "nodeSelector."
         : "nodeSelector or nodeAffinity."))));
   }
@@ -124,13 +125,13 @@ record NodeObstacles(PodInfo pod, NodeInfo node) {
     return node.pods().stream().flatMap(other -> other.demand().ports().stream()
         .filter(port -> pod.demand().ports().stream().anyMatch(port::conflictsWith))
         .map(port -> new Obstacle(problem, port.port() + "/" + port.protocol() + " is used by " + other.id().path(),
-            onBoth("Change the hostPort " + port.port() + ", or move " + other.id().path() + " off " + node.name()
-                + "."))))
+            forPodAndNode("Change the hostPort " + port.port() + ", or move " + other.id()
+                .path() + " off " + node.name() + "."))))
         .limit(Limits.REASONS_MAX).toList();
   }
 
-  private Remedy onBoth(String text) {
-    return new Remedy(text, Stream.concat(Reasons.own(pod).stream(), Stream.of(target())).toList());
+  private Remedy forPodAndNode(String text) {
+    return new Remedy(text, Stream.concat(Reasons.podTargets(pod).stream(), Stream.of(target())).toList());
   }
 
   private Target target() {

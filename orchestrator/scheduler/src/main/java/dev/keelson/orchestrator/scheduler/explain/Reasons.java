@@ -40,10 +40,10 @@ final class Reasons {
       case NodeAffinity _ -> obstacle("node selector or affinity not matched", reason,
           pod.constraints().nodes().required().isEmpty() && !pod.constraints().nodes().selector().isEverything()
               ? "Label a node with " + pod.constraints().nodes().selector() + ", or change the pod's nodeSelector."
-              : "Change the pod's nodeSelector or nodeAffinity, or label a node to match them.", own(pod));
+              : "Change the pod's nodeSelector or nodeAffinity, or label a node to match them.", podTargets(pod));
       case NodeDeclaredFeatures _ -> obstacle("agent lacks a feature", reason,
-          "Upgrade the node's agent, or remove the fields that need the feature from the pod.", own(pod));
-      case NodePorts _ -> obstacle("host port in use", reason, "Remove or change the pod's hostPort.", own(pod));
+          "Upgrade the node's agent, or remove the fields that need the feature from the pod.", podTargets(pod));
+      case NodePorts _ -> obstacle("host port in use", reason, "Remove or change the pod's hostPort.", podTargets(pod));
       case NodeResourcesFit _ -> resource(objection).map(name -> insufficient(name, reason, pod)).orElseGet(() ->
           obstacle("pod limit reached", reason, "Delete other pods, or add a node.", List.of()));
       case PodTopologySpread _ -> spread(reason, pod);
@@ -51,7 +51,7 @@ final class Reasons {
       case VolumeBinding _, VolumeZone _, VolumeRestrictions _, NodeVolumeLimits _ -> volume(objection, pod);
       case DynamicResources _ -> devices(reason, pod);
       default -> obstacle(reason, reason, "Change the pod so that it passes " + objection.filter().name() + ".",
-          own(pod));
+          podTargets(pod));
     };
   }
 
@@ -64,7 +64,7 @@ final class Reasons {
   private static Obstacle insufficient(String resource, String reason, PodInfo pod) {
     return obstacle("not enough free " + Amount.label(resource), reason,
         "Request less than " + Amount.withLabel(resource, pod.demand().requests().amount(resource))
-            + ", delete other pods, or add a node.", own(pod));
+            + ", delete other pods, or add a node.", podTargets(pod));
   }
 
   /** {@code text} is {@code key: value}. Tolerating a taint that reports a node's condition would not help the pod. */
@@ -77,28 +77,31 @@ final class Reasons {
           obstacle("not ready", detail, "Repair the node; its conditions give the cause.", List.of());
       case "memory-pressure", "disk-pressure", "pid-pressure" -> obstacle("under resource pressure", detail,
           "Free the resource that the taint " + taint + " names.", List.of());
-      default -> obstacle("taint not tolerated", detail, "Add a toleration for " + taint + ".", own(pod));
+      default -> obstacle("taint not tolerated", detail, "Add a toleration for " + taint + ".", podTargets(pod));
     };
   }
 
   private static Obstacle spread(String reason, PodInfo pod) {
     return reason.contains("missing required label")
         ? obstacle("topology label missing", reason,
-            "Label the node with the topologyKey of the pod's topologySpreadConstraints, or change that key.", own(pod))
+            "Label the node with the topologyKey of the pod's topologySpreadConstraints, or change that key.",
+            podTargets(pod))
         : obstacle("pods would be spread unevenly", reason,
-            "Raise maxSkew, set whenUnsatisfiable: ScheduleAnyway, or make room in the emptiest domain.", own(pod));
+            "Raise maxSkew, set whenUnsatisfiable: ScheduleAnyway, or make room in the emptiest domain.",
+            podTargets(pod));
   }
 
   private static Obstacle affinity(String reason, PodInfo pod) {
     if (reason.contains("existing pods")) {
       return obstacle("another pod's anti-affinity", reason,
-          "Change the labels that the other pod's podAntiAffinity selects, or add a node.", own(pod));
+          "Change the labels that the other pod's podAntiAffinity selects, or add a node.", podTargets(pod));
     }
     return reason.contains("anti-affinity")
         ? obstacle("too close to a pod that it must avoid", reason,
-            "Make the podAntiAffinity preferred instead of required, run fewer replicas, or add a node.", own(pod))
+            "Make the podAntiAffinity preferred instead of required, run fewer replicas, or add a node.",
+            podTargets(pod))
         : obstacle("not near a pod that it requires", reason,
-            "Start a pod that the podAffinity selects, or make it preferred instead of required.", own(pod));
+            "Start a pod that the podAffinity selects, or make it preferred instead of required.", podTargets(pod));
   }
 
   private static Obstacle volume(Objection objection, PodInfo pod) {
@@ -122,7 +125,7 @@ final class Reasons {
   private static Obstacle devices(String reason, PodInfo pod) {
     var claims = pod.demand().devices().stream().filter(claim -> !claim.name().isEmpty()).limit(Limits.NAMES_MAX)
         .map(claim -> new Target("ResourceClaim", pod.id().namespace(), claim.name())).toList();
-    var detail = Limits.clip(reason);
+    var detail = Limits.truncate(reason);
     if (reason.equals(PodClaims.TOO_FEW)) {
       return obstacle("not enough free devices", detail, "Stop pods that hold such devices, request fewer or others,"
           + " or check that the driver publishes its ResourceSlices.", claims);
@@ -132,14 +135,14 @@ final class Reasons {
           "Make room on a node that can reach the claim's devices, or use another claim.", claims);
     }
     return obstacle("a device claim is not ready", detail, "Resolve this: " + reason + ".",
-        claims.isEmpty() ? own(pod) : claims);
+        claims.isEmpty() ? podTargets(pod) : claims);
   }
 
-  static List<Target> own(PodInfo pod) {
+  static List<Target> podTargets(PodInfo pod) {
     return List.of(new Target("Pod", pod.id().namespace(), pod.id().name()));
   }
 
   private static Obstacle obstacle(String problem, String detail, String remedy, List<Target> targets) {
-    return new Obstacle(problem, detail, new Remedy(Limits.clip(remedy), targets));
+    return new Obstacle(problem, detail, new Remedy(Limits.truncate(remedy), targets));
   }
 }

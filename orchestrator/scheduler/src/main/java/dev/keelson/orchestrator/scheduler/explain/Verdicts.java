@@ -31,13 +31,13 @@ final class Verdicts {
     this.pod = pod;
     this.snapshot = snapshot;
     profile.forEach(filter -> filters.put(filter, Feasibility.of(List.of(filter), pod, snapshot)));
-    all = snapshot.nodes().stream().map(this::judge).sorted(Comparator
+    all = snapshot.nodes().stream().map(this::runFilters).sorted(Comparator
         .comparingInt((Verdict verdict) -> verdict.objections().size())
         .thenComparingDouble(verdict -> new NodeObstacles(pod, verdict.node()).shortfall(verdict.objections()))
         .thenComparing(verdict -> verdict.node().name())).toList();
   }
 
-  private Verdict judge(NodeInfo node) {
+  private Verdict runFilters(NodeInfo node) {
     var nominated = snapshot.nominatedOn(node.name());
     var objections = new ArrayList<Objection>();
     filters.forEach((filter, feasibility) -> feasibility.rejection(node, pod, nominated).ifPresent(rejection ->
@@ -87,10 +87,10 @@ final class Verdicts {
   private List<Obstacle> describe(Verdict verdict, Objection objection) {
     var feasibility = Objects.requireNonNull(filters.get(objection.filter()));
     if (feasibility.refusal().isPresent() && !(objection.filter() instanceof DynamicResources)) {
-      return Claims.describe(objection, pod, snapshot.cluster());
+      return ClaimObstacles.describe(objection, pod, snapshot.cluster());
     }
     var node = verdict.node();
-    var detail = feasibility.after(snapshot.node(node.name()).orElseThrow(), node).detail(node);
+    var detail = feasibility.afterPodChange(snapshot.node(node.name()).orElseThrow(), node).detail(node);
     return new NodeObstacles(pod, node).describe(objection, detail);
   }
 }

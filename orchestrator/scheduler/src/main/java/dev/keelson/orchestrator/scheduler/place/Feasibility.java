@@ -35,7 +35,7 @@ public record Feasibility(
         case Preparation.OnlyNodes(var nodes, var check) -> {
           checks.add(new FilterCheck(filter, check));
           narrowing.add(filter);
-          only = Optional.of(both(only, nodes));
+          only = Optional.of(intersection(only, nodes));
         }
         case Preparation.Refuse(var reason) -> {
           var refusal = new Rejection(List.of(filter), FilterFailure.unresolvable(reason));
@@ -46,10 +46,10 @@ public record Feasibility(
     return new Feasibility(checks, Optional.empty(), only, outside(narrowing));
   }
 
-  private static Set<String> both(Optional<Set<String>> some, Set<String> others) {
-    var both = new HashSet<>(others);
-    some.ifPresent(both::retainAll);
-    return both;
+  private static Set<String> intersection(Optional<Set<String>> some, Set<String> others) {
+    var intersection = new HashSet<>(others);
+    some.ifPresent(intersection::retainAll);
+    return intersection;
   }
 
   private static Rejection outside(List<Filter> narrowing) {
@@ -66,7 +66,7 @@ public record Feasibility(
       return Optional.of(outside);
     }
     for (var each : checks) {
-      var objection = each.check().objection(node);
+      var objection = each.check().findFailure(node);
       if (objection.isPresent()) {
         return Optional.of(new Rejection(List.of(each.filter()), objection.get()));
       }
@@ -75,9 +75,9 @@ public record Feasibility(
   }
 
   /** Returns the filters adjusted for a change in one node's pods. */
-  public Feasibility after(NodeInfo before, NodeInfo after) {
+  public Feasibility afterPodChange(NodeInfo before, NodeInfo after) {
     return new Feasibility(checks.stream()
-        .map(each -> new FilterCheck(each.filter(), each.check().after(before, after))).toList(),
+        .map(each -> new FilterCheck(each.filter(), each.check().afterPodChange(before, after))).toList(),
         refusal, only, outside);
   }
 
@@ -85,7 +85,7 @@ public record Feasibility(
   public Optional<Rejection> rejection(NodeInfo node, PodInfo pod, List<PodInfo> nominated) {
     var full = withNominated(node, pod, nominated);
     if (full.pods().size() > node.pods().size()) {
-      var rejection = after(node, full).rejection(full);
+      var rejection = afterPodChange(node, full).rejection(full);
       if (rejection.isPresent()) {
         return rejection;
       }

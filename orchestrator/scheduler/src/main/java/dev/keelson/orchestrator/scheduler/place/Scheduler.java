@@ -31,10 +31,10 @@ public final class Scheduler {
     if (feasible.isEmpty()) {
       return new Placement.Nowhere(new Diagnosis(snapshot.size(), Optional.empty(), rejections));
     }
-    var looked = feasible.size() + rejections.size();
+    var examined = feasible.size() + rejections.size();
     return feasible.size() == 1
-        ? new Placement.On(feasible.getFirst(), 0, looked)
-        : best(feasible, totals(pod, feasible, snapshot, profile), looked, randomChoice);
+        ? new Placement.On(feasible.getFirst(), 0, examined)
+        : best(feasible, totals(pod, feasible, snapshot, profile), examined, randomChoice);
   }
 
   private static Optional<NodeInfo> nominated(PodInfo pod, Snapshot snapshot, Feasibility feasibility) {
@@ -74,18 +74,18 @@ public final class Scheduler {
   }
 
   /** Chooses randomly among nodes with the same score. */
-  private static Placement best(List<NodeInfo> feasible, long[] totals, int looked, RandomChoice randomChoice) {
+  private static Placement best(List<NodeInfo> feasible, long[] totals, int examined, RandomChoice randomChoice) {
     var best = 0;
-    var equals = 1;
+    var ties = 1;
     for (var i = 1; i < totals.length; i++) {
       if (totals[i] > totals[best]) {
         best = i;
-        equals = 1;
+        ties = 1;
       } else if (totals[i] == totals[best]) {
-        equals++;
-        best = randomChoice.random().nextInt(equals) == 0 ? i : best;
+        ties++;
+        best = randomChoice.random().nextInt(ties) == 0 ? i : best;
       }
     }
-    return new Placement.On(feasible.get(best), totals[best], looked);
+    return new Placement.On(feasible.get(best), totals[best], examined);
   }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 /** A filter that is prepared for one pod, and checks nodes. */
 @FunctionalInterface
 public interface Check {
-  Optional<FilterFailure> objection(NodeInfo node);
+  Optional<FilterFailure> findFailure(NodeInfo node);
 
   /** The counts behind an objection to this node, if only this check knows them. Scheduling does not call it. */
   default Optional<String> detail(NodeInfo node) {
@@ -14,7 +14,7 @@ public interface Check {
   }
 
   /** Returns this check adjusted for a change in one node's pods. */
-  default Check after(NodeInfo before, NodeInfo after) {
+  default Check afterPodChange(NodeInfo before, NodeInfo after) {
     return this;
   }
 }

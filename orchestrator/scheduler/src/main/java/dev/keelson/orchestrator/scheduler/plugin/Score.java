@@ -7,11 +7,11 @@ import java.util.List;
 
 /** Scores feasible nodes for a pod. Implementations must be immutable. */
 public interface Score {
-  long BEST = 100;
+  long MAX_SCORE = 100;
 
   /** Returns the plugin's name in a KubeSchedulerConfiguration. */
   String name();
 
-  /** Returns a score from 0 to {@value #BEST} for each node, in order; an empty array to skip this plugin. */
+  /** Returns a score from 0 to {@value #MAX_SCORE} for each node, in order; an empty array to skip this plugin. */
   long[] of(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot);
 }

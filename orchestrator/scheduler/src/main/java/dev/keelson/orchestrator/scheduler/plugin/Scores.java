@@ -9,7 +9,7 @@ import java.util.function.ToLongFunction;
 public final class Scores {
   private Scores() {}
 
-  public static long[] noOpinion() {
+  public static long[] skip() {
     return new long[0];
   }
 
@@ -21,22 +21,22 @@ public final class Scores {
     return scores;
   }
 
-  /** Scales the scores in place, so that the highest becomes {@link Score#BEST}. */
+  /** Scales the scores in place, so that the highest becomes {@link Score#MAX_SCORE}. */
   public static long[] normalize(long[] scores) {
     var max = Arrays.stream(scores).max().orElse(0);
     if (max > 0) {
       for (var i = 0; i < scores.length; i++) {
-        scores[i] = Score.BEST * scores[i] / max;
+        scores[i] = Score.MAX_SCORE * scores[i] / max;
       }
     }
     return scores;
   }
 
-  /** Scales and inverts the scores in place: 0 becomes {@link Score#BEST}, and the highest becomes 0. */
-  public static long[] stretchReversed(long[] scores) {
+  /** Scales and inverts the scores in place: 0 becomes {@link Score#MAX_SCORE}, and the highest becomes 0. */
+  public static long[] normalizeReversed(long[] scores) {
     normalize(scores);
     for (var i = 0; i < scores.length; i++) {
-      scores[i] = Score.BEST - scores[i];
+      scores[i] = Score.MAX_SCORE - scores[i];
     }
     return scores;
   }

@@ -18,11 +18,11 @@ import java.util.List;
  */
 record Candidate(NodeInfo node, List<PodInfo> victims, int violations) {
   /** By priority, then age. */
-  static final Comparator<PodInfo> IMPORTANCE =
+  static final Comparator<PodInfo> MOST_IMPORTANT_FIRST =
       comparingInt(PodInfo::priority).reversed().thenComparing(pod -> pod.placement().since());
 
   /** The least harm first (kube-scheduler's pickOneNodeForPreemption). */
-  static final Comparator<Candidate> HARM = comparingInt(Candidate::violations)
+  static final Comparator<Candidate> LEAST_HARM_FIRST = comparingInt(Candidate::violations)
       .thenComparingInt(Candidate::highestPriority)
       .thenComparing(comparingLong(Candidate::prioritySum))
       .thenComparingInt(candidate -> candidate.victims().size())

@@ -14,7 +14,7 @@ public record DisruptionBudget(String namespace, LabelSelector selector, int all
     disruptedPods = Set.copyOf(disruptedPods);
   }
 
-  boolean concerns(PodInfo pod) {
+  boolean covers(PodInfo pod) {
     return pod.id().namespace().equals(namespace) && !pod.id().labels().isEmpty() && !selector.isEverything()
         && selector.matches(pod.id().labels()) && !disruptedPods.contains(pod.id().name());
   }

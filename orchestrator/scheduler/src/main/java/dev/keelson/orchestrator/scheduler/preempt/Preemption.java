@@ -26,27 +26,27 @@ public final class Preemption {
   public static PreemptionPlan plan(PodInfo pod, Snapshot snapshot, Profile profile, Diagnosis diagnosis,
       List<DisruptionBudget> budgets, RandomChoice randomChoice) {
     if (!pod.placement().preempts()) {
-      return new PreemptionPlan.Nobody("not eligible due to preemptionPolicy=Never.", false);
+      return new PreemptionPlan.NoEviction("not eligible due to preemptionPolicy=Never.", false);
     }
-    if (isRoomBeingMade(pod, snapshot, diagnosis)) {
-      return new PreemptionPlan.Nobody("not eligible due to a terminating pod on the nominated node.", true);
+    if (isPreemptionInProgress(pod, snapshot, diagnosis)) {
+      return new PreemptionPlan.NoEviction("not eligible due to a terminating pod on the nominated node.", true);
     }
-    var promising = snapshot.nodes().stream().filter(node -> isPromising(node, diagnosis)).toList();
+    var resolvable = snapshot.nodes().stream().filter(node -> isResolvable(node, diagnosis)).toList();
     var victims = new Victims(pod, snapshot, Feasibility.of(profile.filters(), pod, snapshot), budgets);
     var candidates = new ArrayList<Candidate>();
-    var objections = new ArrayList<>(Collections.nCopies(snapshot.size() - promising.size(), NO_HELP));
-    search(promising, victims, randomChoice, candidates, objections);
-    return candidates.stream().min(Candidate.HARM)
+    var objections = new ArrayList<>(Collections.nCopies(snapshot.size() - resolvable.size(), NO_HELP));
+    search(resolvable, victims, randomChoice, candidates, objections);
+    return candidates.stream().min(Candidate.LEAST_HARM_FIRST)
         .<PreemptionPlan>map(best -> evict(pod, best, snapshot))
-        .orElseGet(() -> nobody(snapshot, objections));
+        .orElseGet(() -> noCandidate(snapshot, objections));
   }
 
-  private static PreemptionPlan nobody(Snapshot snapshot, List<FilterFailure> objections) {
-    return new PreemptionPlan.Nobody(
+  private static PreemptionPlan noCandidate(Snapshot snapshot, List<FilterFailure> objections) {
+    return new PreemptionPlan.NoEviction(
         "0/" + snapshot.size() + " nodes are available: " + Diagnosis.histogram(objections) + ".", false);
   }
 
-  private static boolean isPromising(NodeInfo node, Diagnosis diagnosis) {
+  private static boolean isResolvable(NodeInfo node, Diagnosis diagnosis) {
     var rejection = diagnosis.byNode().get(node.name());
     return rejection != null && !rejection.objection().unresolvable();
   }
@@ -55,28 +55,28 @@ public final class Preemption {
    * Whether earlier victims are still terminating, or their volumes are being detached. Pods that are deleted for other
    * reasons do not count, because they may never terminate.
    */
-  private static boolean isRoomBeingMade(PodInfo pod, Snapshot snapshot, Diagnosis diagnosis) {
+  private static boolean isPreemptionInProgress(PodInfo pod, Snapshot snapshot, Diagnosis diagnosis) {
     var rejection = diagnosis.byNode().get(pod.placement().nominatedNode());
     if (rejection != null && rejection.objection().temporary()) {
       return true;
     }
     var node = snapshot.node(pod.placement().nominatedNode());
-    return node.isPresent() && isPromising(node.get(), diagnosis) && node.get().pods().stream()
+    return node.isPresent() && isResolvable(node.get(), diagnosis) && node.get().pods().stream()
         .anyMatch(other -> other.placement().preempted() && other.priority() < pod.priority());
   }
 
-  private static void search(List<NodeInfo> promising, Victims victims, RandomChoice randomChoice,
+  private static void search(List<NodeInfo> resolvable, Victims victims, RandomChoice randomChoice,
       List<Candidate> candidates, List<FilterFailure> objections) {
-    var enough = Math.max(promising.size() * TRIED_PERCENT / 100, TRIED_MIN);
-    var start = promising.isEmpty() ? 0 : randomChoice.random().nextInt(promising.size());
-    var harmless = false;
-    for (var i = 0; i < promising.size() && !(harmless && candidates.size() >= enough); i++) {
-      switch (victims.on(promising.get((start + i) % promising.size()))) {
-        case Victims.Finding.Way(var candidate) -> {
+    var enough = Math.max(resolvable.size() * TRIED_PERCENT / 100, TRIED_MIN);
+    var start = resolvable.isEmpty() ? 0 : randomChoice.random().nextInt(resolvable.size());
+    var foundNonViolating = false;
+    for (var i = 0; i < resolvable.size() && !(foundNonViolating && candidates.size() >= enough); i++) {
+      switch (victims.selectOn(resolvable.get((start + i) % resolvable.size()))) {
+        case Victims.Finding.Possible(var candidate) -> {
           candidates.add(candidate);
-          harmless |= candidate.violations() == 0;
+          foundNonViolating |= candidate.violations() == 0;
         }
-        case Victims.Finding.NoWay(var why) -> objections.add(why);
+        case Victims.Finding.Impossible(var why) -> objections.add(why);
       }
     }
   }

@@ -23,5 +23,5 @@ public sealed interface PreemptionPlan {
    * @param text the reason, for the message of the pod's condition
    * @param waits whether pods are already being evicted on the nominated node
    */
-  record Nobody(String text, boolean waits) implements PreemptionPlan {}
+  record NoEviction(String text, boolean waits) implements PreemptionPlan {}
 }

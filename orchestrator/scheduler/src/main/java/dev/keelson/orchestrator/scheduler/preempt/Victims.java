@@ -27,43 +27,44 @@ final class Victims {
 
   /** Whether preemption can make room on a node. */
   sealed interface Finding {
-    record Way(Candidate candidate) implements Finding {}
+    record Possible(Candidate candidate) implements Finding {}
 
-    record NoWay(FilterFailure why) implements Finding {}
+    record Impossible(FilterFailure why) implements Finding {}
   }
 
   /**
    * Removes all pods of lower priority. If the pod then fits, adds back as many as possible: first those that a budget
    * protects, and the more important first.
    */
-  Finding on(NodeInfo node) {
-    var lesser = node.pods().stream().filter(other -> other.priority() < pod.priority())
-        .sorted(Candidate.IMPORTANCE).toList();
-    if (lesser.isEmpty()) {
-      return new Finding.NoWay(NONE_FOUND);
+  Finding selectOn(NodeInfo node) {
+    var lowerPriority = node.pods().stream().filter(other -> other.priority() < pod.priority())
+        .sorted(Candidate.MOST_IMPORTANT_FIRST).toList();
+    if (lowerPriority.isEmpty()) {
+      return new Finding.Impossible(NONE_FOUND);
     }
     var kept = node;
-    for (var other : lesser) {
+    for (var other : lowerPriority) {
       kept = kept.minus(other);
     }
-    var rejection = feasibility.after(node, kept).rejection(kept, pod, snapshot.nominatedOn(node.name()));
+    var rejection = feasibility.afterPodChange(node, kept).rejection(kept, pod, snapshot.nominatedOn(node.name()));
     if (rejection.isPresent()) {
-      return new Finding.NoWay(rejection.get().objection());
+      return new Finding.Impossible(rejection.get().objection());
     }
-    var violating = violating(lesser);
+    var violating = violating(lowerPriority);
     var victims = new ArrayList<PodInfo>();
-    kept = giveBack(node, kept, violating, victims);
+    kept = reprieve(node, kept, violating, victims);
     var violations = victims.size();
-    giveBack(node, kept, lesser.stream().filter(other -> !violating.contains(other)).toList(), victims);
-    return new Finding.Way(new Candidate(node, List.copyOf(victims), violations));
+    reprieve(node, kept, lowerPriority.stream().filter(other -> !violating.contains(other)).toList(), victims);
+    return new Finding.Possible(new Candidate(node, List.copyOf(victims), violations));
   }
 
   /** Adds pods back as long as the preemptor still fits, and returns the node. The others become victims. */
-  private NodeInfo giveBack(NodeInfo node, NodeInfo without, List<PodInfo> removed, List<PodInfo> victims) {
+  private NodeInfo reprieve(NodeInfo node, NodeInfo without, List<PodInfo> removed, List<PodInfo> victims) {
     var kept = without;
     for (var other : removed) {
       var more = kept.plus(other);
-      var fits = feasibility.after(node, more).rejection(more, pod, snapshot.nominatedOn(node.name())).isEmpty();
+      var fits = feasibility.afterPodChange(node, more).rejection(more, pod, snapshot.nominatedOn(node.name()))
+          .isEmpty();
       if (fits) {
         kept = more;
       } else {
@@ -80,7 +81,7 @@ final class Victims {
     for (var other : pods) {
       var violates = false;
       for (var i = 0; i < left.length; i++) {
-        if (budgets.get(i).concerns(other)) {
+        if (budgets.get(i).covers(other)) {
           violates |= --left[i] < 0;
         }
       }

@@ -30,23 +30,23 @@ final class IgnoredSettings {
   /** Returns a warning for each ignored setting. */
   static List<String> of(JsonNode file) {
     var found = new IgnoredSettings();
-    found.fields("", file, FIELDS);
-    found.fields("leaderElection.", file.path("leaderElection"), Set.of("leaderElect"));
-    found.fields("clientConnection.", file.path("clientConnection"), Set.of("kubeconfig"));
+    found.checkFields("", file, FIELDS);
+    found.checkFields("leaderElection.", file.path("leaderElection"), Set.of("leaderElect"));
+    found.checkFields("clientConnection.", file.path("clientConnection"), Set.of("kubeconfig"));
     file.path("profiles").forEach(found::profile);
     return found.warnings.stream().distinct().toList();
   }
 
   private void profile(JsonNode profile) {
-    fields("profiles.", profile, Set.of("schedulerName", "percentageOfNodesToScore", "plugins", "pluginConfig"));
-    fields("plugins.", profile.path("plugins"), Set.of("multiPoint", "filter", "score", "postFilter"));
+    checkFields("profiles.", profile, Set.of("schedulerName", "percentageOfNodesToScore", "plugins", "pluginConfig"));
+    checkFields("plugins.", profile.path("plugins"), Set.of("multiPoint", "filter", "score", "postFilter"));
     profile.at("/plugins/multiPoint/disabled").findValuesAsText("name").stream().filter(ALWAYS_ON::contains)
         .forEach(plugin -> warnings.add("disabling " + plugin + " is ignored: this plugin is always enabled"));
     profile.path("pluginConfig").forEach(each -> arguments(each.path("name").asText(), each.path("args")));
   }
 
   private void arguments(String plugin, JsonNode arguments) {
-    for (var name : others(arguments, Set.of("apiVersion", "kind"))) {
+    for (var name : unusedFields(arguments, Set.of("apiVersion", "kind"))) {
       var ignored = "the argument \"" + name + "\" of " + plugin + " is ignored: ";
       if (plugin.equals("VolumeBinding") && name.equals("shape")) {
         warnings.add(ignored + "nodes are not scored by storage capacity");
@@ -56,19 +56,19 @@ final class IgnoredSettings {
         warnings.add(ignored + "set defaultingType to List");
       }
     }
-    fields("scoringStrategy.", arguments.path("scoringStrategy"),
+    checkFields("scoringStrategy.", arguments.path("scoringStrategy"),
         Set.of("type", "resources", "requestedToCapacityRatio"));
-    arguments.path("defaultConstraints").forEach(rule -> fields("defaultConstraints.", rule,
+    arguments.path("defaultConstraints").forEach(rule -> checkFields("defaultConstraints.", rule,
         Set.of("topologyKey", "maxSkew", "whenUnsatisfiable", "minDomains", "nodeAffinityPolicy", "nodeTaintsPolicy")));
   }
 
-  private void fields(String path, JsonNode object, Set<String> used) {
-    others(object, used)
+  private void checkFields(String path, JsonNode object, Set<String> used) {
+    unusedFields(object, used)
         .forEach(name -> warnings.add("the field \"" + path + name + "\" is ignored: it is unknown or not supported"));
   }
 
   /** Returns the names of the unused fields that have a non-empty value. */
-  private static List<String> others(JsonNode object, Set<String> used) {
+  private static List<String> unusedFields(JsonNode object, Set<String> used) {
     return object.propertyStream()
         .filter(field -> !field.getValue().isEmpty() || !field.getValue().asText("").isEmpty())
         .map(Map.Entry::getKey).filter(name -> !used.contains(name)).toList();

@@ -27,35 +27,35 @@ import java.util.function.Function;
 record Plugin(
     String name, Optional<Function<PluginArguments, Filter>> filter, int weight,
     Optional<Function<PluginArguments, Score>> score) {
-  static final Plugin DEFAULT_PREEMPTION = known("DefaultPreemption");
+  static final Plugin DEFAULT_PREEMPTION = nameOnly("DefaultPreemption");
 
   /** All plugins, in the order in which they run (kube-scheduler's default multiPoint). */
   static final List<Plugin> ALL = List.of(
-      known("SchedulingGates"),
-      known("PrioritySort"),
+      nameOnly("SchedulingGates"),
+      nameOnly("PrioritySort"),
       filter("NodeUnschedulable", _ -> new NodeUnschedulable()),
       filter("NodeName", _ -> new NodeName()),
-      both("TaintToleration", _ -> new TaintToleration(), 3, _ -> new TaintToleration()),
-      both("NodeAffinity", Plugin::nodeAffinity, 2, Plugin::nodeAffinity),
+      filterAndScore("TaintToleration", _ -> new TaintToleration(), 3, _ -> new TaintToleration()),
+      filterAndScore("NodeAffinity", Plugin::nodeAffinity, 2, Plugin::nodeAffinity),
       filter("NodePorts", _ -> new NodePorts()),
-      both("NodeResourcesFit", PluginArguments::fit, 1, PluginArguments::fit),
+      filterAndScore("NodeResourcesFit", PluginArguments::fit, 1, PluginArguments::fit),
       filter("VolumeRestrictions", _ -> new VolumeRestrictions()),
       filter("NodeVolumeLimits", _ -> new NodeVolumeLimits()),
       filter("VolumeBinding", PluginArguments::volumeBinding),
       filter("VolumeZone", _ -> new VolumeZone()),
-      both("PodTopologySpread", PluginArguments::spread, 2, PluginArguments::spread),
-      both("InterPodAffinity", Plugin::interPodAffinity, 2, Plugin::interPodAffinity),
-      both("DynamicResources", PluginArguments::devices, 2, PluginArguments::devices),
+      filterAndScore("PodTopologySpread", PluginArguments::spread, 2, PluginArguments::spread),
+      filterAndScore("InterPodAffinity", Plugin::interPodAffinity, 2, Plugin::interPodAffinity),
+      filterAndScore("DynamicResources", PluginArguments::devices, 2, PluginArguments::devices),
       filter("NodeDeclaredFeatures", _ -> new NodeDeclaredFeatures()),
       DEFAULT_PREEMPTION,
       score("NodeResourcesBalancedAllocation", 1, arguments -> new BalancedAllocation(arguments.balanced())),
       score("ImageLocality", 1, _ -> new ImageLocality()),
-      known("DefaultBinder"));
+      nameOnly("DefaultBinder"));
 
   static final Comparator<Plugin> ORDER = Comparator.comparingInt(ALL::indexOf);
 
   /** Declares a plugin that a configuration may name, but that is neither a filter nor a score. */
-  private static Plugin known(String name) {
+  private static Plugin nameOnly(String name) {
     return new Plugin(name, Optional.empty(), 0, Optional.empty());
   }
 
@@ -67,7 +67,7 @@ record Plugin(
     return new Plugin(name, Optional.empty(), weight, Optional.of(score));
   }
 
-  private static Plugin both(
+  private static Plugin filterAndScore(
       String name, Function<PluginArguments, Filter> filter, int weight, Function<PluginArguments, Score> score) {
     return new Plugin(name, Optional.of(filter), weight, Optional.of(score));
   }
@@ -77,7 +77,7 @@ record Plugin(
   }
 
   private static InterPodAffinity interPodAffinity(PluginArguments arguments) {
-    return new InterPodAffinity(arguments.hardPodAffinityWeight(), arguments.heedsPreferencesOfOthers());
+    return new InterPodAffinity(arguments.hardPodAffinityWeight(), arguments.honorsExistingPreferences());
   }
 
   static Optional<Plugin> of(String name) {

@@ -81,7 +81,7 @@ final class PluginArguments {
   }
 
   private static List<WeightedResource> resources(List<ResourceSpec> specs) {
-    return specs.isEmpty() ? WeightedResource.USUAL
+    return specs.isEmpty() ? WeightedResource.DEFAULTS
         : specs.stream().map(each -> new WeightedResource(each.name(), Math.max(1, (int) each.weight()))).toList();
   }
 
@@ -102,7 +102,7 @@ final class PluginArguments {
     // Read from the JSON, because the error message quotes a value of any type.
     var seconds = args("VolumeBinding").path("bindTimeoutSeconds");
     if (seconds.isMissingNode() || seconds.isNull()) {
-      return new VolumeBinding(VolumeBinding.USUAL_TIMEOUT);
+      return new VolumeBinding(VolumeBinding.DEFAULT_TIMEOUT);
     }
     if (!seconds.isIntegralNumber() || !seconds.canConvertToInt() || seconds.asInt() < 0) {
       throw new BadConfiguration("bindTimeoutSeconds",
@@ -119,12 +119,13 @@ final class PluginArguments {
             "must be at least 1 second"));
   }
 
-  private static Duration duration(String field, Optional<String> given, String usual, Duration least, String rule) {
-    var text = given.orElse(usual);
+  private static Duration duration(String field, Optional<String> given, String fallback, Duration minimum,
+      String rule) {
+    var text = given.orElse(fallback);
     var invalid = "Invalid value: \"" + text + "\": ";
-    var duration = GoDuration.find(text)
-        .orElseThrow(() -> new BadConfiguration(field, invalid + "must be a duration such as " + usual));
-    if (duration.compareTo(least) < 0) {
+    var duration = GoDuration.tryParse(text)
+        .orElseThrow(() -> new BadConfiguration(field, invalid + "must be a duration such as " + fallback));
+    if (duration.compareTo(minimum) < 0) {
       throw new BadConfiguration(field, invalid + rule);
     }
     return duration;
@@ -139,7 +140,7 @@ final class PluginArguments {
         .orElse(InterPodAffinity.HARD_WEIGHT);
   }
 
-  boolean heedsPreferencesOfOthers() {
+  boolean honorsExistingPreferences() {
     return !InterPodAffinityArgs.of(args("InterPodAffinity")).ignorePreferredTermsOfExistingPods();
   }
 }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * by the settings of the point itself.
  */
 final class ProfileReader {
-  private static final String EVERYONE = "*";
+  private static final String ALL_PLUGINS = "*";
 
   private final KubeSchedulerProfile profile;
   private final PluginArguments arguments;
@@ -32,41 +32,41 @@ final class ProfileReader {
 
   private Profile read(String schedulerName, int nodesPercent) {
     var filters = new ArrayList<Filter>();
-    at(Plugins.FILTER_FIELD).keySet().forEach(plugin ->
+    enabledAt(Plugins.FILTER_FIELD).keySet().forEach(plugin ->
         plugin.filter().ifPresent(filter -> filters.add(filter.apply(arguments))));
     var scores = new ArrayList<WeightedScore>();
-    at(Plugins.SCORE_FIELD).forEach((plugin, weight) ->
+    enabledAt(Plugins.SCORE_FIELD).forEach((plugin, weight) ->
         plugin.score().ifPresent(score -> scores.add(new WeightedScore(score.apply(arguments), weight))));
-    var preempts = at(Plugins.POST_FILTER_FIELD).containsKey(Plugin.DEFAULT_PREEMPTION);
+    var preempts = enabledAt(Plugins.POST_FILTER_FIELD).containsKey(Plugin.DEFAULT_PREEMPTION);
     return new Profile(schedulerName, filters, scores,
         profile.percentageOfNodesToScore().orElse(nodesPercent), preempts);
   }
 
   /** Returns the plugins that a profile enables at an extension point, with their weights. */
   static Map<Plugin, Integer> plugins(KubeSchedulerProfile profile, String point) {
-    return new ProfileReader(profile).at(point);
+    return new ProfileReader(profile).enabledAt(point);
   }
 
-  private Map<Plugin, Integer> at(String point) {
-    var on = new TreeMap<Plugin, Integer>(Plugin.ORDER);
-    Plugin.ALL.forEach(plugin -> on.put(plugin, plugin.weight()));
-    change(on, Plugins.MULTI_POINT_FIELD);
-    change(on, point);
-    return on;
+  private Map<Plugin, Integer> enabledAt(String point) {
+    var weights = new TreeMap<Plugin, Integer>(Plugin.ORDER);
+    Plugin.ALL.forEach(plugin -> weights.put(plugin, plugin.weight()));
+    applyOverrides(weights, Plugins.MULTI_POINT_FIELD);
+    applyOverrides(weights, point);
+    return weights;
   }
 
-  private void change(Map<Plugin, Integer> on, String point) {
+  private void applyOverrides(Map<Plugin, Integer> weights, String point) {
     var configured = PluginSet.of(profile.plugins().json().path(point));
     for (var each : configured.disabled()) {
-      if (each.name().equals(EVERYONE)) {
-        on.clear();
+      if (each.name().equals(ALL_PLUGINS)) {
+        weights.clear();
       } else {
-        on.remove(plugin(each.name(), point));
+        weights.remove(plugin(each.name(), point));
       }
     }
     for (var each : configured.enabled()) {
       var plugin = plugin(each.name(), point);
-      on.put(plugin, each.weight().orElse(Math.max(1, plugin.weight())));
+      weights.put(plugin, each.weight().orElse(Math.max(1, plugin.weight())));
     }
   }
 

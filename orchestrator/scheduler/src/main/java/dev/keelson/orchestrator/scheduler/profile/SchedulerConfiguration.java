@@ -17,7 +17,7 @@ import java.util.SequencedMap;
  */
 public record SchedulerConfiguration(SequencedMap<String, Profile> profiles, Duration backoffMin, Duration backoffMax,
     boolean leaderElect, Optional<String> kubeconfig) {
-  static final String USUAL_NAME = "default-scheduler";
+  static final String DEFAULT_NAME = "default-scheduler";
 
   private static final String GROUP = "kubescheduler.config.k8s.io/";
   private static final String KIND = "KubeSchedulerConfiguration";
@@ -25,11 +25,11 @@ public record SchedulerConfiguration(SequencedMap<String, Profile> profiles, Dur
   private static final int BACKOFF_MAX_SECONDS = 10;
 
   /** The empty configuration that is used when no file is given. */
-  public static final KubeSchedulerConfiguration USUAL =
+  public static final KubeSchedulerConfiguration DEFAULT_FILE =
       KubeSchedulerConfiguration.empty().setApiVersion(GROUP + "v1").setKind(KIND);
 
-  public static SchedulerConfiguration usual() {
-    return read(USUAL);
+  public static SchedulerConfiguration defaults() {
+    return read(DEFAULT_FILE);
   }
 
   /** Returns warnings about ignored settings. Earlier releases accepted them, so they are not errors. */
@@ -60,13 +60,13 @@ public record SchedulerConfiguration(SequencedMap<String, Profile> profiles, Dur
     }
     var profiles = new LinkedHashMap<String, Profile>();
     for (var each : file.profiles()) {
-      var name = each.schedulerName().orElse(USUAL_NAME);
+      var name = each.schedulerName().orElse(DEFAULT_NAME);
       if (profiles.put(name, ProfileReader.read(each, name, percent)) != null) {
         throw new BadConfiguration("profiles", "duplicate value: \"" + name + "\"");
       }
     }
     if (profiles.isEmpty()) {
-      profiles.put(USUAL_NAME, ProfileReader.read(KubeSchedulerProfile.ABSENT, USUAL_NAME, percent));
+      profiles.put(DEFAULT_NAME, ProfileReader.read(KubeSchedulerProfile.ABSENT, DEFAULT_NAME, percent));
     }
     return profiles;
   }

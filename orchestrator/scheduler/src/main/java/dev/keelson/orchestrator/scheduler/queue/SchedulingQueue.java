@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 public final class SchedulingQueue {
   /** A parked pod is retried after this time, in case a queueing hint was wrong (kube-scheduler's default). */
-  static final Duration PARKED_MAX = Duration.ofMinutes(5);
+  static final Duration PARKED_TIMEOUT = Duration.ofMinutes(5);
 
   private static final Comparator<QueuedPod> ORDER = comparingInt((QueuedPod queued) -> queued.pod().priority())
       .reversed().thenComparing(QueuedPod::added).thenComparingLong(QueuedPod::ordinal);
@@ -43,7 +43,7 @@ public final class SchedulingQueue {
   /** The unschedulable pods by UID, in the order in which they were parked. */
   private final Map<String, QueuedPod> parked = new LinkedHashMap<>();
 
-  private final Map<String, QueuedPod> handedOut = new HashMap<>();
+  private final Map<String, QueuedPod> inFlight = new HashMap<>();
 
   /** All active, backing-off and parked pods, by UID. */
   private final Map<String, QueuedPod> waiting = new HashMap<>();
@@ -55,9 +55,9 @@ public final class SchedulingQueue {
 
   /** Adds or updates a pod. A pod that is being scheduled is not queued a second time. */
   public void put(PodInfo pod, Instant now) {
-    var out = handedOut.get(pod.uid());
-    if (out != null) {
-      handedOut.put(pod.uid(), out.with(pod));
+    var polled = inFlight.get(pod.uid());
+    if (polled != null) {
+      inFlight.put(pod.uid(), polled.with(pod));
       return;
     }
     var old = waiting.get(pod.uid());
@@ -65,60 +65,60 @@ public final class SchedulingQueue {
       activate(new QueuedPod(pod, ordinals++, now, 0, now, now, Set.of()));
       return;
     }
-    var itself = parked.containsKey(pod.uid()) && old.mayBeHelpedBy(new Change.PodItselfChanged())
-        && wantsOther(old.pod(), pod);
+    var changeMayHelp = parked.containsKey(pod.uid()) && old.mayBeHelpedBy(new Change.PodItselfChanged())
+        && affectsScheduling(old.pod(), pod);
     var wasActive = active.contains(old);
     var wasParked = parked.containsKey(pod.uid());
-    take(old);
-    var renewed = old.with(pod);
+    unlink(old);
+    var updated = old.with(pod);
     if (wasActive) {
-      activate(renewed);
-    } else if (wasParked && !itself) {
-      park(renewed);
+      activate(updated);
+    } else if (wasParked && !changeMayHelp) {
+      park(updated);
     } else {
-      delay(renewed, now);
+      delay(updated, now);
     }
   }
 
   /** False for the scheduler's own writes to a pod. */
-  private static boolean wantsOther(PodInfo before, PodInfo after) {
+  private static boolean affectsScheduling(PodInfo before, PodInfo after) {
     return !before.id().equals(after.id()) || !before.demand().equals(after.demand())
         || !before.constraints().equals(after.constraints()) || before.priority() != after.priority();
   }
 
   public void remove(String uid) {
-    handedOut.remove(uid);
+    inFlight.remove(uid);
     var old = waiting.get(uid);
     if (old != null) {
-      take(old);
+      unlink(old);
     }
   }
 
   public Optional<QueuedPod> poll(Instant now) {
-    wake(now);
+    flushDue(now);
     var next = active.pollFirst();
     if (next == null) {
       return Optional.empty();
     }
     waiting.remove(next.pod().uid());
     var tried = next.triedAt(now);
-    handedOut.put(tried.pod().uid(), tried);
+    inFlight.put(tried.pod().uid(), tried);
     return Optional.of(tried);
   }
 
   /** Parks a pod that these filters rejected, until a change may help it. */
-  public void refuse(String uid, Set<Filter> by, Instant now) {
-    var out = handedOut.remove(uid);
-    if (out != null) {
-      park(out.refused(by, now.plus(backoff.after(out.attempts()))));
+  public void parkUnschedulable(String uid, Set<Filter> by, Instant now) {
+    var polled = inFlight.remove(uid);
+    if (polled != null) {
+      park(polled.refused(by, now.plus(backoff.after(polled.attempts()))));
     }
   }
 
   /** Requeues a pod with backoff after a transient error. */
   public void retry(String uid, Instant now) {
-    var out = handedOut.remove(uid);
-    if (out != null) {
-      delay(out.refused(Set.of(), now.plus(backoff.after(out.attempts()))), now);
+    var polled = inFlight.remove(uid);
+    if (polled != null) {
+      delay(polled.refused(Set.of(), now.plus(backoff.after(polled.attempts()))), now);
     }
   }
 
@@ -129,24 +129,24 @@ public final class SchedulingQueue {
     }
     var helped = parked.values().stream().filter(queued -> queued.mayBeHelpedBy(change)).toList();
     for (var queued : helped) {
-      take(queued);
+      unlink(queued);
       delay(queued, now);
     }
   }
 
   public boolean contains(String uid) {
-    return waiting.containsKey(uid) || handedOut.containsKey(uid);
+    return waiting.containsKey(uid) || inFlight.containsKey(uid);
   }
 
   /** Returns the pod if it has been polled and not yet requeued or removed. */
-  public Optional<QueuedPod> handedOut(String uid) {
-    return Optional.ofNullable(handedOut.get(uid));
+  public Optional<QueuedPod> inFlight(String uid) {
+    return Optional.ofNullable(inFlight.get(uid));
   }
 
   /** Returns when {@link #poll} may next have a pod; empty if only a change can make one ready. */
   public Optional<Instant> nextWake() {
     var ends = Stream.concat(backingOff.stream().limit(1).map(QueuedPod::notBefore),
-        parked.values().stream().limit(1).map(queued -> queued.tried().plus(PARKED_MAX)));
+        parked.values().stream().limit(1).map(queued -> queued.tried().plus(PARKED_TIMEOUT)));
     return active.isEmpty() ? ends.min(Comparator.naturalOrder()) : Optional.of(Instant.MIN);
   }
 
@@ -155,13 +155,13 @@ public final class SchedulingQueue {
     return List.of(active.size(), backingOff.size(), parked.size());
   }
 
-  private void wake(Instant now) {
+  private void flushDue(Instant now) {
     while (!backingOff.isEmpty() && !backingOff.first().notBefore().isAfter(now)) {
       activate(backingOff.pollFirst());
     }
-    var old = parked.values().stream().takeWhile(queued -> !queued.tried().plus(PARKED_MAX).isAfter(now)).toList();
+    var old = parked.values().stream().takeWhile(queued -> !queued.tried().plus(PARKED_TIMEOUT).isAfter(now)).toList();
     for (var queued : old) {
-      take(queued);
+      unlink(queued);
       delay(queued, now);
     }
   }
@@ -185,7 +185,7 @@ public final class SchedulingQueue {
     backingOff.add(queued);
   }
 
-  private void take(QueuedPod queued) {
+  private void unlink(QueuedPod queued) {
     waiting.remove(queued.pod().uid());
     active.remove(queued);
     backingOff.remove(queued);

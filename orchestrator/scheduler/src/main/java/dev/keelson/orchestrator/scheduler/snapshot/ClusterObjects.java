@@ -35,10 +35,10 @@ public interface ClusterObjects {
   VolumeTopology capacityFor(String namespace, String claim);
 
   /** Returns the node-local bytes that an unbound claim needs; 0 unless it is local and its size is enforced. */
-  long roomNeeded(String namespace, String claim);
+  long localBytesNeeded(String namespace, String claim);
 
   /** Returns a node's free bytes for such claims. */
-  long room(String node);
+  long freeLocalBytes(String node);
 
   /** Returns the objects of dynamic resource allocation; empty for a cluster without it. */
   Optional<DeviceObjects> devices();

@@ -65,10 +65,10 @@ public final class ClusterState {
   }
 
   public void removeNode(String name) {
-    var gone = nodes.remove(name);
-    if (gone != null) {
-      gone.pods().forEach(pod -> replaceNode(name, pod, true));
-      affinityPodCount -= gone.affinityPods().size();
+    var removed = nodes.remove(name);
+    if (removed != null) {
+      removed.pods().forEach(pod -> updateNodePods(name, pod, true));
+      affinityPodCount -= removed.affinityPods().size();
       ordinals = null;
     }
   }
@@ -80,22 +80,22 @@ public final class ClusterState {
     var id = pod.id();
     var shared = new PodInfo(new PodId(id.namespace(), id.name(), id.uid(), labels.of(id.labels()), id.owner()),
         pod.demand(), constraints.of(pod.constraints()), pod.placement());
-    var renewed = Optional.ofNullable(nodes.get(shared.placement().node())).filter(_ -> holds(shared.uid()))
-        .flatMap(row -> row.renewed(shared));
-    if (renewed.isPresent()) {
-      replace(renewed.get());
+    var refreshed = Optional.ofNullable(nodes.get(shared.placement().node())).filter(_ -> holds(shared.uid()))
+        .flatMap(row -> row.withUpdatedPod(shared));
+    if (refreshed.isPresent()) {
+      replace(refreshed.get());
       return Optional.ofNullable(pods.put(shared.uid(), shared));
     }
-    var before = take(pod.uid());
+    var before = detach(pod.uid());
     pods.put(shared.uid(), shared);
-    replaceNode(shared.placement().node(), shared, true);
+    updateNodePods(shared.placement().node(), shared, true);
     return before;
   }
 
   public Optional<PodInfo> removePod(String uid) {
     assumed.remove(uid);
     nominations.remove(uid);
-    return take(uid);
+    return detach(uid);
   }
 
   /** Counts a pod on a node before its binding is observed. */
@@ -107,7 +107,7 @@ public final class ClusterState {
   /** Removes an assumed pod. Does nothing if its binding has been observed. */
   public void forget(String uid) {
     if (assumed.remove(uid)) {
-      take(uid);
+      detach(uid);
     }
   }
 
@@ -134,41 +134,41 @@ public final class ClusterState {
 
   /** Takes a snapshot, which copies only an array of references. */
   public Snapshot snapshot(ClusterObjects clusterObjects) {
-    var places = ordinals;
-    if (places == null) {
-      places = arrange();
+    var indexes = ordinals;
+    if (indexes == null) {
+      indexes = rebuildOrder();
     }
-    return new Snapshot(List.copyOf(rows), places, nominations.byNode(), affinityPodCount, clusterObjects);
+    return new Snapshot(List.copyOf(rows), indexes, nominations.byNode(), affinityPodCount, clusterObjects);
   }
 
-  private Map<String, Integer> arrange() {
+  private Map<String, Integer> rebuildOrder() {
     var order = NodeOrder.of(nodes.values().stream().map(NodeInfo::facts).toList());
-    var places = new HashMap<String, Integer>();
+    var indexes = new HashMap<String, Integer>();
     rows = new ArrayList<>(order.size());
     for (var name : order) {
-      places.put(name, rows.size());
+      indexes.put(name, rows.size());
       rows.add(nodes.get(name));
     }
-    var fixed = Collections.unmodifiableMap(places);
+    var fixed = Collections.unmodifiableMap(indexes);
     ordinals = fixed;
     return fixed;
   }
 
-  private Optional<PodInfo> take(String uid) {
+  private Optional<PodInfo> detach(String uid) {
     var before = pods.remove(uid);
     if (before != null) {
-      replaceNode(before.placement().node(), before, false);
+      updateNodePods(before.placement().node(), before, false);
     }
     return Optional.ofNullable(before);
   }
 
-  private void replaceNode(String name, PodInfo pod, boolean more) {
+  private void updateNodePods(String name, PodInfo pod, boolean add) {
     var row = nodes.get(name);
     if (row != null) {
-      var next = more ? row.plus(pod) : row.minus(pod);
+      var next = add ? row.plus(pod) : row.minus(pod);
       affinityPodCount += next.affinityPods().size() - row.affinityPods().size();
       replace(next);
-    } else if (more) {
+    } else if (add) {
       orphans.computeIfAbsent(name, _ -> new HashMap<>()).put(pod.uid(), pod);
     } else {
       orphans.computeIfPresent(name, (_, others) -> {
@@ -180,10 +180,10 @@ public final class ClusterState {
 
   private void replace(NodeInfo row) {
     nodes.put(row.name(), row);
-    var places = ordinals;
-    var place = places == null ? null : places.get(row.name());
-    if (place != null) {
-      rows.set(place, row);
+    var indexes = ordinals;
+    var index = indexes == null ? null : indexes.get(row.name());
+    if (index != null) {
+      rows.set(index, row);
     }
   }
 }

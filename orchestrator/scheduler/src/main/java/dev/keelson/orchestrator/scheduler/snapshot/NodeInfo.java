@@ -16,9 +16,9 @@ import java.util.function.Predicate;
  * @param tallies a cache of selector matches among these pods
  */
 public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested, Resources scoring,
-    List<HostPort> ports, List<PodInfo> affinityPods, Tallies tallies) {
+    List<HostPort> ports, List<PodInfo> affinityPods, MatchCountCache tallies) {
   public static NodeInfo empty(NodeFacts facts) {
-    return new NodeInfo(facts, List.of(), Resources.NONE, Resources.NONE, List.of(), List.of(), new Tallies());
+    return new NodeInfo(facts, List.of(), Resources.NONE, Resources.NONE, List.of(), List.of(), new MatchCountCache());
   }
 
   public String name() {
@@ -33,7 +33,7 @@ public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested,
     var demand = pod.demand();
     return new NodeInfo(facts, plus(pods, pod), requested.plus(demand.requests()), scoring.plus(demand.scoring()),
         demand.ports().isEmpty() ? ports : plusAll(ports, demand.ports()),
-        pod.constraints().pods().isNothing() ? affinityPods : plus(affinityPods, pod), new Tallies());
+        pod.constraints().pods().hasNoTerms() ? affinityPods : plus(affinityPods, pod), new MatchCountCache());
   }
 
   /** Returns the node without the pod of this UID. */
@@ -47,14 +47,14 @@ public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested,
     Predicate<PodInfo> stays = other -> !other.uid().equals(pod.uid());
     return new NodeInfo(facts, pods.stream().filter(stays).toList(), requested.minus(demand.requests()),
         scoring.minus(demand.scoring()), demand.ports().isEmpty() ? ports : without(ports, demand.ports()),
-        affinityPods.stream().filter(stays).toList(), new Tallies());
+        affinityPods.stream().filter(stays).toList(), new MatchCountCache());
   }
 
   /**
    * Replaces a pod with a newer version, as a fast path for confirmed bindings and most status updates. Empty if a sum
    * or a cached count could change.
    */
-  Optional<NodeInfo> renewed(PodInfo pod) {
+  Optional<NodeInfo> withUpdatedPod(PodInfo pod) {
     var index = indexOf(pod);
     if (index < 0) {
       return Optional.empty();
@@ -62,12 +62,12 @@ public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested,
     var before = pods.get(index);
     if (!before.id().equals(pod.id()) || before.placement().deleting() != pod.placement().deleting()
         || !before.demand().equals(pod.demand())
-        || !before.constraints().pods().isNothing() || !pod.constraints().pods().isNothing()) {
+        || !before.constraints().pods().hasNoTerms() || !pod.constraints().pods().hasNoTerms()) {
       return Optional.empty();
     }
-    var now = new ArrayList<>(pods);
-    now.set(index, pod);
-    return Optional.of(new NodeInfo(facts, List.copyOf(now), requested, scoring, ports, affinityPods, tallies));
+    var updated = new ArrayList<>(pods);
+    updated.set(index, pod);
+    return Optional.of(new NodeInfo(facts, List.copyOf(updated), requested, scoring, ports, affinityPods, tallies));
   }
 
   private int indexOf(PodInfo pod) {
@@ -91,9 +91,9 @@ public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested,
   }
 
   /** Removes one occurrence of each port. */
-  private static List<HostPort> without(List<HostPort> ports, List<HostPort> gone) {
+  private static List<HostPort> without(List<HostPort> ports, List<HostPort> removed) {
     var rest = new ArrayList<>(ports);
-    gone.forEach(rest::remove);
+    removed.forEach(rest::remove);
     return List.copyOf(rest);
   }
 }

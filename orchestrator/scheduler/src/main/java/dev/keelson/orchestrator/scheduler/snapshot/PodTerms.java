@@ -9,7 +9,7 @@ public record PodTerms(
     List<PodTerm> forbidden, List<Weighted<PodTerm>> avoided) {
   public static final PodTerms NONE = new PodTerms(List.of(), List.of(), List.of(), List.of());
 
-  public boolean isNothing() {
+  public boolean hasNoTerms() {
     return required.isEmpty() && preferred.isEmpty() && forbidden.isEmpty() && avoided.isEmpty();
   }
 }

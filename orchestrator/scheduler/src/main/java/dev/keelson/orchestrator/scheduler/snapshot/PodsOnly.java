@@ -54,12 +54,12 @@ public class PodsOnly implements ClusterObjects {
   }
 
   @Override
-  public long roomNeeded(String namespace, String claim) {
+  public long localBytesNeeded(String namespace, String claim) {
     return 0;
   }
 
   @Override
-  public long room(String node) {
+  public long freeLocalBytes(String node) {
     return 0;
   }
 }

@@ -51,12 +51,12 @@ final class ExhaustivePreemptionTest {
   private static void check(PodInfo pod, List<NodeInfo> nodes, PreemptionPlan plan) {
     var ways = nodes.stream().flatMap(node -> best(pod, node, nodes).stream()).toList();
     switch (plan) {
-      case PreemptionPlan.Nobody _ -> assertEquals(List.of(), ways);
+      case PreemptionPlan.NoEviction _ -> assertEquals(List.of(), ways);
       case PreemptionPlan.Evict(var node, var victims, var _) -> {
         assertTrue(victims.stream().allMatch(victim -> victim.priority() < pod.priority()));
         var chosen = ways.stream().filter(way -> way.node().name().equals(node)).findFirst().orElseThrow();
         assertEquals(names(chosen.victims()), names(victims));
-        ways.forEach(way -> assertTrue(Candidate.HARM.compare(chosen, way) <= 0, () -> way + " is better"));
+        ways.forEach(way -> assertTrue(Candidate.LEAST_HARM_FIRST.compare(chosen, way) <= 0, () -> way + " is better"));
       }
     }
   }
@@ -68,7 +68,7 @@ final class ExhaustivePreemptionTest {
   /** Of all sets of pods whose leaving makes room, the one that keeps the most important, then the next, and so on. */
   private static Optional<Candidate> best(PodInfo pod, NodeInfo node, List<NodeInfo> nodes) {
     var lesser = node.pods().stream().filter(other -> other.priority() < pod.priority())
-        .sorted(Candidate.IMPORTANCE).toList();
+        .sorted(Candidate.MOST_IMPORTANT_FIRST).toList();
     // As a number, the first bit stands for the most important one: kept is less than gone.
     for (var gone = 1; gone < 1 << lesser.size(); gone++) {
       var victims = new ArrayList<PodInfo>();

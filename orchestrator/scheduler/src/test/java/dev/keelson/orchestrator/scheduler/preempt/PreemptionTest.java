@@ -37,7 +37,7 @@ final class PreemptionTest {
     return switch (Preemption.plan(pod, snapshot, Given.USUAL, diagnosis, List.of(budgets), randomChoice)) {
       case PreemptionPlan.Evict(var node, var victims, var _) -> node + ": "
           + victims.stream().map(victim -> victim.id().name()).sorted().collect(Collectors.joining(" "));
-      case PreemptionPlan.Nobody(var text, var _) -> text;
+      case PreemptionPlan.NoEviction(var text, var _) -> text;
     };
   }
 

@@ -36,7 +36,7 @@ final class SchedulerConfigurationTest {
 
   @Test
   void without_a_file_the_usual_plugins_are_on() {
-    var usual = SchedulerConfiguration.usual();
+    var usual = SchedulerConfiguration.defaults();
     var profile = requireNonNull(usual.profiles().get("default-scheduler"));
 
     assertEquals(List.of("NodeUnschedulable", "NodeName", "TaintToleration", "NodeAffinity", "NodePorts",

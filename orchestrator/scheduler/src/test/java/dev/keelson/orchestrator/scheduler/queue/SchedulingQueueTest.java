@@ -20,7 +20,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class SchedulingQueueTest {
-  private static final Filter FIT = new NodeResourcesFit(Set.of(), new FitScore.LeastAllocated(WeightedResource.USUAL));
+  private static final Filter FIT = new NodeResourcesFit(Set.of(),
+      new FitScore.LeastAllocated(WeightedResource.DEFAULTS));
   private static final Change GONE = new Change.PodGone(pod("gone", 0));
 
   private final SchedulingQueue queue =
@@ -40,7 +41,7 @@ final class SchedulingQueueTest {
   }
 
   private void refuse(String name) {
-    queue.refuse("uid-" + name, Set.of(FIT), now);
+    queue.parkUnschedulable("uid-" + name, Set.of(FIT), now);
   }
 
   @Test
@@ -71,7 +72,7 @@ final class SchedulingQueueTest {
   void hints_are_asked_of_those_who_refused_only() {
     queue.put(pod("p", 0), now);
     poll();
-    queue.refuse("uid-p", Set.of(new NodeUnschedulable()), now);
+    queue.parkUnschedulable("uid-p", Set.of(new NodeUnschedulable()), now);
     pass(20);
     queue.changed(GONE, now);
 

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /** Parses the head of a request in one pass. */
 final class HeadReader {
-  private static final int FIELDS_USUAL = 8;
+  private static final int INITIAL_FIELDS = 8;
   private static final String VERSION = "http/1.";
 
   private final byte[] bytes;
@@ -42,15 +42,15 @@ final class HeadReader {
     if (to - from != VERSION.length() + 1 || bytes[to - 1] < '0' || bytes[to - 1] > '9') {
       throw BadRequest.malformed();
     }
-    if (!Latin1.same(bytes, from, to - 1, VERSION)) {
+    if (!Latin1.equalsIgnoreCase(bytes, from, to - 1, VERSION)) {
       throw new BadRequest(505, "HTTP Version Not Supported: unsupported protocol version");
     }
     return bytes[to - 1] == '0';
   }
 
   /** Parses the headers. Rejects obsolete line folding, as RFC 9112 allows. */
-  private Fields fields() throws BadRequest {
-    var places = new int[4 * FIELDS_USUAL];
+  private HeaderFields fields() throws BadRequest {
+    var offsets = new int[4 * INITIAL_FIELDS];
     int used = 0;
     for (int from = at, to = endOfLine(); to > from; from = at, to = endOfLine()) {
       int colon = find((byte) ':', from, to);
@@ -71,15 +71,15 @@ final class HeadReader {
       if (!Latin1.isValue(bytes, value, valueEnd)) {
         throw BadRequest.malformed("invalid header value");
       }
-      if (used == places.length) {
-        places = Arrays.copyOf(places, 2 * used);
+      if (used == offsets.length) {
+        offsets = Arrays.copyOf(offsets, 2 * used);
       }
-      places[used++] = from;
-      places[used++] = colon;
-      places[used++] = value;
-      places[used++] = valueEnd;
+      offsets[used++] = from;
+      offsets[used++] = colon;
+      offsets[used++] = value;
+      offsets[used++] = valueEnd;
     }
-    return new Fields(bytes, places, used);
+    return new HeaderFields(bytes, offsets, used);
   }
 
   /** Returns the end of the current line without its terminator, and advances to the next line. */
@@ -92,10 +92,10 @@ final class HeadReader {
 
   /** Returns the offset of a byte, or {@code to} if it is not found. */
   private int find(byte octet, int from, int to) {
-    int place = from;
-    while (place < to && bytes[place] != octet) {
-      place++;
+    int index = from;
+    while (index < to && bytes[index] != octet) {
+      index++;
     }
-    return Math.min(place, to);
+    return Math.min(index, to);
   }
 }

@@ -45,13 +45,13 @@ final class Latin1 {
   }
 
   /** Whether the bytes equal a lower-case word, ignoring their case. */
-  static boolean same(byte[] bytes, int from, int to, String small) {
-    if (to - from != small.length()) {
+  static boolean equalsIgnoreCase(byte[] bytes, int from, int to, String lowerCase) {
+    if (to - from != lowerCase.length()) {
       return false;
     }
-    for (int at = 0; at < small.length(); at++) {
+    for (int at = 0; at < lowerCase.length(); at++) {
       byte octet = bytes[from + at];
-      if (small.charAt(at) != (octet >= 'A' && octet <= 'Z' ? octet + 32 : octet)) {
+      if (lowerCase.charAt(at) != (octet >= 'A' && octet <= 'Z' ? octet + 32 : octet)) {
         return false;
       }
     }

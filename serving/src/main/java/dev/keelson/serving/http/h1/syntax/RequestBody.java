@@ -9,7 +9,7 @@ public final class RequestBody {
 
   private static final int TRAILER_LINES_MAX = 100;
   private static final int SIZE_DIGITS_MAX = 15;
-  private static final int FIRST_BYTES = 8 << 10;
+  private static final int INITIAL_BYTES = 8 << 10;
   private static final byte[] NOTHING = {};
 
   private enum Next {
@@ -36,7 +36,7 @@ public final class RequestBody {
     this.next = chunked ? Next.CHUNK_SIZE : left == 0 ? Next.NOTHING : Next.DATA;
   }
 
-  static RequestBody counted(long length, int bytesMax) {
+  static RequestBody withLength(long length, int bytesMax) {
     return new RequestBody(bytesMax, false, length);
   }
 
@@ -64,10 +64,10 @@ public final class RequestBody {
   }
 
   /** Consumes the available bytes of the body. Check {@link #isTooLong} and {@link #isComplete} afterwards. */
-  public void take(Inbox inbox) throws BadRequest {
-    boolean goesOn = true;
-    while (goesOn && !isTooLong()) {
-      goesOn = switch (next) {
+  public void take(InputBuffer inbox) throws BadRequest {
+    boolean progressed = true;
+    while (progressed && !isTooLong()) {
+      progressed = switch (next) {
         case DATA -> data(inbox);
         case CHUNK_SIZE, CHUNK_END, TRAILER -> line(inbox);
         case NOTHING -> false;
@@ -80,10 +80,10 @@ public final class RequestBody {
     return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
   }
 
-  private boolean data(Inbox inbox) {
+  private boolean data(InputBuffer inbox) {
     int most = (int) Math.min(left, inbox.size());
     if (size + most > bytes.length) {
-      bytes = Arrays.copyOf(bytes, ensureCapacity(most));
+      bytes = Arrays.copyOf(bytes, newCapacity(most));
     }
     size += inbox.moveTo(bytes, size, most);
     left -= most;
@@ -94,12 +94,12 @@ public final class RequestBody {
   }
 
   /** Returns the new capacity. It grows with the received bytes, because the announced length may be a lie. */
-  private int ensureCapacity(int more) {
-    int doubled = Math.max(size + more, Math.max(FIRST_BYTES, 2 * bytes.length));
+  private int newCapacity(int more) {
+    int doubled = Math.max(size + more, Math.max(INITIAL_BYTES, 2 * bytes.length));
     return (int) Math.min(doubled, chunked ? Math.max(bytesMax, size + more) : size + left);
   }
 
-  private boolean line(Inbox inbox) throws BadRequest {
+  private boolean line(InputBuffer inbox) throws BadRequest {
     String line = inbox.line(LINE_BYTES_MAX);
     if (line == null) {
       return false;

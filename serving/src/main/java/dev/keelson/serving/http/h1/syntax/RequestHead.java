@@ -3,7 +3,7 @@ package dev.keelson.serving.http.h1.syntax;
 import org.jspecify.annotations.Nullable;
 
 /** A request without its body. */
-public record RequestHead(String method, String target, boolean isHttp10, Fields fields) {
+public record RequestHead(String method, String target, boolean isHttp10, HeaderFields fields) {
   /** URLs longer than this do not pass common proxies either. */
   static final int TARGET_BYTES_MAX = 16 << 10;
 
@@ -11,12 +11,13 @@ public record RequestHead(String method, String target, boolean isHttp10, Fields
 
   /** Whether the connection stays open after the response. */
   public boolean keepsAlive() {
-    return !fields.lists("connection", "close") && (!isHttp10 || fields.lists("connection", "keep-alive"));
+    return !fields.containsToken("connection", "close")
+        && (!isHttp10 || fields.containsToken("connection", "keep-alive"));
   }
 
   /** Whether the client waits for 100 Continue before it sends the body. */
   public boolean expectsContinue() {
-    return !isHttp10 && fields.lists("expect", "100-continue");
+    return !isHttp10 && fields.containsToken("expect", "100-continue");
   }
 
   /** Returns the size of the buffer that the head keeps alive. */
@@ -37,7 +38,7 @@ public record RequestHead(String method, String target, boolean isHttp10, Fields
     if (codings > 1 || (codings == 1 && !"chunked".equalsIgnoreCase(fields.first("transfer-encoding")))) {
       throw new BadRequest(501, "Unsupported transfer encoding");
     }
-    return codings == 1 ? RequestBody.chunked(bytesMax) : RequestBody.counted(length(), bytesMax);
+    return codings == 1 ? RequestBody.chunked(bytesMax) : RequestBody.withLength(length(), bytesMax);
   }
 
   /** Returns the Content-Length. Repeated headers must agree (RFC 9110, section 8.6). */

@@ -35,7 +35,7 @@ class InboxTest {
     assertEquals("2", fields.first("B_^"));
     assertEquals(List.of(), fields.all("b_~")); // one bit from the other, and no letter
     assertEquals(List.of("b_^", "Connection", "Host", "X-A"), List.copyOf(fields.names()));
-    assertTrue(fields.lists("connection", "close"));
+    assertTrue(fields.containsToken("connection", "close"));
   }
 
   @Test
@@ -66,7 +66,7 @@ class InboxTest {
   }
 
   private static RequestHead head(String headers) throws BadRequest {
-    var inbox = new Inbox(HEAD_BYTES_MAX);
+    var inbox = new InputBuffer(HEAD_BYTES_MAX);
     inbox.add(Unpooled.copiedBuffer("GET / HTTP/1.1\r\nHost: h\r\n" + headers + "\r\n", StandardCharsets.ISO_8859_1));
     var head = inbox.head();
     if (head == null) {
@@ -80,7 +80,7 @@ class InboxTest {
   }
 
   private static List<String> requests(String... pieces) throws BadRequest {
-    var inbox = new Inbox(HEAD_BYTES_MAX);
+    var inbox = new InputBuffer(HEAD_BYTES_MAX);
     var requests = new ArrayList<String>();
     RequestHead head = null;
     RequestBody body = null;

@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.admission.plugin.node;
 
 import dev.keelson.orchestrator.admission.Lookup;
-import dev.keelson.orchestrator.admission.Permission;
+import dev.keelson.orchestrator.admission.PermissionCheck;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.types.authentication.v1.TokenRequest;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Restricts the audiences of the tokens that a node requests for a pod to those that the pod's volumes need. Otherwise
  * a node could act as its pods towards any service that trusts the cluster's tokens.
  */
-record NodeAudiences(Lookup lookup, Permission permission) {
+record NodeAudiences(Lookup lookup, PermissionCheck permission) {
   private static final String VERB = "request-serviceaccounts-token-audience";
 
   void check(Review review, Pod pod) {
@@ -40,7 +40,7 @@ record NodeAudiences(Lookup lookup, Permission permission) {
     if (volume.hasProjected()) {
       return volume.projected().sources().stream().map(source -> source.serviceAccountToken().audience());
     }
-    return driver(pod, volume).flatMap(name -> lookup.sure(CSIDriver.TYPE, "", name)).stream()
+    return driver(pod, volume).flatMap(name -> lookup.findOrRead(CSIDriver.TYPE, "", name)).stream()
         .flatMap(driver -> driver.spec().tokenRequests().stream())
         .map(request -> request.audience());
   }
@@ -51,9 +51,9 @@ record NodeAudiences(Lookup lookup, Permission permission) {
     }
     var namespace = pod.namespace();
     return VolumeClaims.nameIn(pod, volume)
-        .flatMap(claim -> lookup.sure(PersistentVolumeClaim.TYPE, namespace, claim))
+        .flatMap(claim -> lookup.findOrRead(PersistentVolumeClaim.TYPE, namespace, claim))
         .map(claim -> claim.spec().volumeName()).filter(name -> !name.isEmpty())
-        .flatMap(name -> lookup.sure(PersistentVolume.TYPE, "", name)).flatMap(CsiVolume::ofValid)
-        .or(() -> CsiVolume.inlineValid(volume, namespace)).map(CsiVolume::driver);
+        .flatMap(name -> lookup.findOrRead(PersistentVolume.TYPE, "", name)).flatMap(CsiVolume::ofIfValid)
+        .or(() -> CsiVolume.inlineIfValid(volume, namespace)).map(CsiVolume::driver);
   }
 }

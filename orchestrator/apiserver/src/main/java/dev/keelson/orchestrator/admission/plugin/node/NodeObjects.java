@@ -12,13 +12,13 @@ import java.util.TreeSet;
 final class NodeObjects {
   private static final String RESTRICTED = "node-restriction.kubernetes.io";
   /** Labels that a node agent sets (k8s.io/kubelet's well-known labels). */
-  private static final Set<String> OWN = Set.of(
+  private static final Set<String> KUBELET_LABELS = Set.of(
       "kubernetes.io/hostname", "kubernetes.io/os", "kubernetes.io/arch",
       "beta.kubernetes.io/os", "beta.kubernetes.io/arch", "beta.kubernetes.io/instance-type",
       "node.kubernetes.io/instance-type", "topology.kubernetes.io/zone", "topology.kubernetes.io/region",
       "failure-domain.beta.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/region",
       "failure-domain.kubernetes.io/zone", "failure-domain.kubernetes.io/region");
-  private static final Set<String> OWN_DOMAINS = Set.of("kubelet.kubernetes.io", "node.kubernetes.io");
+  private static final Set<String> KUBELET_DOMAINS = Set.of("kubelet.kubernetes.io", "node.kubernetes.io");
 
   private NodeObjects() {}
 
@@ -37,7 +37,7 @@ final class NodeObjects {
 
   private static void checkNew(Review review, String node) {
     var object = review.object(Node.TYPE).orElseThrow();
-    var labels = forbidden(object.metadata().labels(), Map.of());
+    var labels = forbiddenChanges(object.metadata().labels(), Map.of());
     if (!labels.isEmpty()) {
       throw review.forbidden("node \"" + node + "\" is not allowed to set the following labels: "
           + String.join(", ", labels));
@@ -54,13 +54,13 @@ final class NodeObjects {
     if (!object.metadata().ownerReferences().equals(old.metadata().ownerReferences())) {
       throw review.forbidden("node \"" + node + "\" is not allowed to modify ownerReferences");
     }
-    var labels = forbidden(object.metadata().labels(), old.metadata().labels());
+    var labels = forbiddenChanges(object.metadata().labels(), old.metadata().labels());
     if (!labels.isEmpty()) {
       throw review.forbidden("is not allowed to modify labels: " + String.join(", ", labels));
     }
   }
 
-  private static Set<String> forbidden(Map<String, String> labels, Map<String, String> old) {
+  private static Set<String> forbiddenChanges(Map<String, String> labels, Map<String, String> old) {
     var changed = new TreeSet<>(labels.keySet());
     changed.addAll(old.keySet());
     changed.removeIf(label -> Objects.equals(labels.get(label), old.get(label)) || !isForbidden(label));
@@ -74,7 +74,8 @@ final class NodeObjects {
       return true;
     }
     boolean kubernetes = isWithin(domain, "kubernetes.io") || isWithin(domain, "k8s.io");
-    return kubernetes && !OWN.contains(label) && OWN_DOMAINS.stream().noneMatch(own -> isWithin(domain, own));
+    return kubernetes && !KUBELET_LABELS.contains(label) && KUBELET_DOMAINS.stream()
+        .noneMatch(own -> isWithin(domain, own));
   }
 
   private static boolean isWithin(String domain, String parent) {

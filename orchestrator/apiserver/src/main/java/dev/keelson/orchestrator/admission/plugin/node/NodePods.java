@@ -70,7 +70,7 @@ final class NodePods {
     if (review.operation() != Operation.CREATE) {
       throw review.forbidden("unexpected operation " + review.operation());
     }
-    var pod = lookup.sure(Pod.TYPE, subject.namespace(), subject.name())
+    var pod = lookup.findOrRead(Pod.TYPE, subject.namespace(), subject.name())
         .orElseThrow(() -> Refusals.notFound("", "pods", subject.name()));
     requireOwn(review, node, pod, "node " + node + " can only evict pods with spec.nodeName set to itself");
   }
@@ -93,20 +93,20 @@ final class NodePods {
 
   private void checkOwner(Review review, String node, List<OwnerReference> owners) {
     if (owners.size() > 1) {
-      throw cannot(review, node, "can only create pods with a single owner reference set to itself");
+      throw nodeForbidden(review, node, "can only create pods with a single owner reference set to itself");
     }
     var owner = owners.isEmpty() ? OwnerReference.ABSENT : owners.getFirst();
     boolean itself = owner.apiVersion().equals("v1") && owner.kind().equals("Node") && owner.name().equals(node);
     if (!itself) {
-      throw cannot(review, node, "can only create pods with an owner reference set to itself");
+      throw nodeForbidden(review, node, "can only create pods with an owner reference set to itself");
     }
     if (!owner.controller().orElse(false)) {
-      throw cannot(review, node, "can only create pods with a controller owner reference set to itself");
+      throw nodeForbidden(review, node, "can only create pods with a controller owner reference set to itself");
     }
     if (owner.blockOwnerDeletion().orElse(false)) {
-      throw cannot(review, node, "must not set blockOwnerDeletion on an owner reference");
+      throw nodeForbidden(review, node, "must not set blockOwnerDeletion on an owner reference");
     }
-    var stored = lookup.sure(Node.TYPE, "", node).orElseThrow(() -> Refusals.notFound("", "nodes", node));
+    var stored = lookup.findOrRead(Node.TYPE, "", node).orElseThrow(() -> Refusals.notFound("", "nodes", node));
     var claimed = owner.uid();
     var uid = stored.uid();
     if (!claimed.equals(uid)) {
@@ -117,11 +117,11 @@ final class NodePods {
   private void checkReferences(Review review, String node, PodSpec spec) {
     var implied = release.atLeast(Release.V1_34) ? PodReferences.firstImplied(spec) : Optional.<String>empty();
     PodReferences.first(spec).or(() -> implied).ifPresent(kind -> {
-      throw cannot(review, node, "can not create pods that reference " + kind);
+      throw nodeForbidden(review, node, "can not create pods that reference " + kind);
     });
   }
 
-  private static Refusal cannot(Review review, String node, String what) {
+  private static Refusal nodeForbidden(Review review, String node, String what) {
     return review.forbidden("node \"" + node + "\" " + what);
   }
 }

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.admission.plugin.node;
 import dev.keelson.orchestrator.admission.Lookup;
 import dev.keelson.orchestrator.admission.Mutator;
 import dev.keelson.orchestrator.admission.Operation;
-import dev.keelson.orchestrator.admission.Permission;
+import dev.keelson.orchestrator.admission.PermissionCheck;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.pki.Signer;
 import dev.keelson.orchestrator.pki.SigningRequest;
@@ -18,14 +18,14 @@ import java.util.Optional;
 public final class NodeRestriction implements Mutator {
   private static final String USER_PREFIX = "system:node:";
   private static final String GROUP = "system:nodes";
-  private static final String LEASES = "kube-node-lease";
+  private static final String LEASE_NAMESPACE = "kube-node-lease";
 
   private final Lookup lookup;
   private final NodePods pods;
   private final NodeTokens tokens;
   private final NodeVolumes volumes;
 
-  public NodeRestriction(Lookup lookup, Permission permission, Release release) {
+  public NodeRestriction(Lookup lookup, PermissionCheck permission, Release release) {
     this.lookup = lookup;
     this.pods = new NodePods(lookup, release);
     this.tokens = new NodeTokens(lookup, release.has(Feature.SERVICE_ACCOUNT_NODE_AUDIENCE_RESTRICTION)
@@ -54,7 +54,7 @@ public final class NodeRestriction implements Mutator {
       case "storageclasses.storage.k8s.io" -> volumes.checkClass(review, node);
       case "serviceaccounts" -> tokens.check(review, node);
       case "leases.coordination.k8s.io" -> checkLease(review, node);
-      case "csinodes.storage.k8s.io" -> checkStorage(review, node);
+      case "csinodes.storage.k8s.io" -> checkCsiNode(review, node);
       case "resourceslices.resource.k8s.io" -> NodeSlices.check(review, node, lookup);
       case "certificatesigningrequests.certificates.k8s.io" -> checkSigningRequest(review);
       default -> { }
@@ -87,15 +87,15 @@ public final class NodeRestriction implements Mutator {
   }
 
   private static void checkLease(Review review, String node) {
-    if (!review.subject().namespace().equals(LEASES)) {
-      throw review.forbidden("can only access leases in the \"" + LEASES + "\" system namespace");
+    if (!review.subject().namespace().equals(LEASE_NAMESPACE)) {
+      throw review.forbidden("can only access leases in the \"" + LEASE_NAMESPACE + "\" system namespace");
     }
     if (!review.subject().name().equals(node)) {
       throw review.forbidden("can only access node lease with the same name as the requesting node");
     }
   }
 
-  private static void checkStorage(Review review, String node) {
+  private static void checkCsiNode(Review review, String node) {
     if (!review.subject().name().equals(node)) {
       throw review.forbidden("can only access CSINode with the same name as the requesting node");
     }

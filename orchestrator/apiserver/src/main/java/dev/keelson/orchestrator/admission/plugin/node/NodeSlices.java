@@ -35,7 +35,7 @@ final class NodeSlices {
     if (prefix.equals(node)) {
       return false;
     }
-    return lookup.sureView(Node.TYPE, "", prefix).isPresent()
+    return lookup.viewOrRead(Node.TYPE, "", prefix).isPresent()
         || lookup.views(ResourceSlice.TYPE, "").stream().map(ResourceSlice::spec)
             .anyMatch(other -> other.driver().equals(spec.driver()) && other.pool().name().equals(pool)
                 && !other.nodeName().orElse("").equals(node));

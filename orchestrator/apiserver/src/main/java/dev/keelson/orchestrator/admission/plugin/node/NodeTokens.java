@@ -74,7 +74,7 @@ final class NodeTokens {
     if (uid.isEmpty()) {
       throw review.forbidden("node requested token with a pod binding without a uid");
     }
-    var stored = lookup.sure(Pod.TYPE, review.subject().namespace(), name)
+    var stored = lookup.findOrRead(Pod.TYPE, review.subject().namespace(), name)
         .orElseThrow(() -> Refusals.notFound("", "pods", name));
     if (!stored.uid().equals(uid)) {
       throw review.forbidden("the UID in the bound object reference (" + uid + ") does not match the UID in record."

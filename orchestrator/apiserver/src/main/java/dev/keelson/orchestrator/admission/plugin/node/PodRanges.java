@@ -34,7 +34,7 @@ final class PodRanges {
 
   /** Malformed ranges are left to validation. */
   private static List<String> ranges(Node node) {
-    return node.spec().podCIDRs().stream().filter(range -> IpSyntax.network(range).isEmpty()).toList();
+    return node.spec().podCIDRs().stream().filter(range -> IpSyntax.cidrErrors(range).isEmpty()).toList();
   }
 
   private static boolean overlap(String one, String other) {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.admission.FakeLookup;
-import dev.keelson.orchestrator.admission.Permission;
+import dev.keelson.orchestrator.admission.PermissionCheck;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.admission.Reviews;
 import dev.keelson.orchestrator.pki.NodeCredentials;
@@ -28,7 +28,7 @@ class NodeRestrictionTest {
   private static final String LOCAL_CLASS = "{'metadata':{'name':'local','annotations':"
       + "{'storageclass.kubernetes.io/is-default-class':'true'}},'provisioner':'local.keelson.dev',"
       + "'volumeBindingMode':'WaitForFirstConsumer','reclaimPolicy':'Delete'}";
-  private static final Permission PERMISSION = (_, verb, _, resource, namespace, name) ->
+  private static final PermissionCheck PERMISSION = (_, verb, _, resource, namespace, name) ->
       String.join(" ", verb, resource, namespace, name).equals("request-serviceaccounts-token-audience granted n sa");
 
   private final NodeRestriction plugin = new NodeRestriction(new FakeLookup()
@@ -339,7 +339,7 @@ class NodeRestrictionTest {
   }
 
   private static Review signingRequest(String signer, String name) {
-    var pem = NodeCredentials.apply(name).pem().getBytes(StandardCharsets.US_ASCII);
+    var pem = NodeCredentials.createCsr(name).pem().getBytes(StandardCharsets.US_ASCII);
     return node("certificates.k8s.io/v1", "certificatesigningrequests")
         .create("{'spec':{'signerName':'" + signer + "','request':'" + Base64.getEncoder().encodeToString(pem) + "'}}");
   }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 public final class BackupNames {
   public static final String SUFFIX = ".backup";
 
-  private static final int CLUSTER_LETTERS = 8;
+  private static final int CLUSTER_ID_LENGTH = 8;
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -40,6 +40,6 @@ public final class BackupNames {
 
   /** Returns the cluster's ID, shortened for use in names. */
   public static String cluster(Manifest manifest) {
-    return manifest.cluster().substring(0, Math.min(manifest.cluster().length(), CLUSTER_LETTERS));
+    return manifest.cluster().substring(0, Math.min(manifest.cluster().length(), CLUSTER_ID_LENGTH));
   }
 }

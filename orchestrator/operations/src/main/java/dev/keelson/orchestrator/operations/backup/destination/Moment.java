@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.operations.backup.destination;
 
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
-import dev.keelson.orchestrator.volume.data.Copy;
+import dev.keelson.orchestrator.volume.data.BackupCopy;
 import java.time.Instant;
 
 /**
@@ -18,7 +18,7 @@ public record Moment(Instant time, long revision) {
   }
 
   /** Whether the catalog had the copy at this moment. Copies of earlier releases have only a time. */
-  public boolean includes(Copy copy) {
+  public boolean includes(BackupCopy copy) {
     boolean hasRevisions = revision > 0 && copy.revision() > 0;
     return hasRevisions ? copy.revision() < revision : !Instant.parse(copy.time()).isAfter(time);
   }

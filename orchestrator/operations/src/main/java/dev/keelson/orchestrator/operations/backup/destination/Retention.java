@@ -110,7 +110,7 @@ public final class Retention {
   private Optional<Manifest> manifest(String name) throws IOException {
     try {
       return Optional.of(target.manifest(name));
-    } catch (UserError foreign) {
+    } catch (UserError notABackup) {
       return Optional.empty();
     }
   }

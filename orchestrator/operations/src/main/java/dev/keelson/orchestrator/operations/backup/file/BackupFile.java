@@ -22,13 +22,13 @@ public final class BackupFile implements AutoCloseable {
   private BackupFile(FileChannel channel, String name) throws IOException {
     this.channel = channel;
     this.name = name;
-    var in = new DigestInputStream(from(0), Sha256.newDigest());
+    var in = new DigestInputStream(streamAt(0), Sha256.newDigest());
     this.header = Header.read(in, name);
     Chunks.skip(in, name);
     byte[] sum = in.getMessageDigest().digest();
-    byte[] rest = in.readNBytes(Header.SUM_BYTES + 1);
+    byte[] rest = in.readNBytes(Header.CHECKSUM_BYTES + 1);
     if (!Arrays.equals(sum, rest)) {
-      throw rest.length < Header.SUM_BYTES ? Damage.truncated(name) : Damage.changed(name);
+      throw rest.length < Header.CHECKSUM_BYTES ? Damage.truncated(name) : Damage.corrupted(name);
     }
   }
 
@@ -78,25 +78,25 @@ public final class BackupFile implements AutoCloseable {
   public UnlockedBackup unlock(BackupSecret secret) throws IOException {
     var manifest = manifest();
     if (!secret.tokenId().equals(manifest.tokenId())) {
-      throw needsItsSecret();
+      throw wrongSecretError();
     }
-    byte[] key = secret.box(header.header().salt()).open(header.header().sealedKey()).orElseThrow(() ->
+    byte[] key = secret.keyCipher(header.header().salt()).open(header.header().sealedKey()).orElseThrow(() ->
         new UserError(manifest.needsPassphrase()
             ? "the passphrase does not open " + name + ": give the one that the backup was saved with"
             : "the token does not open " + name + ", although its beginning is correct: copy the whole token again"));
     byte[] bytes = header.bytes().array();
     var chunks = new Chunks(key, bytes);
-    return UnlockedBackup.of(name, () -> chunks.decrypting(from(bytes.length), name));
+    return UnlockedBackup.of(name, () -> chunks.decrypting(streamAt(bytes.length), name));
   }
 
-  public UserError needsItsSecret() {
-    return new UserError(name + " is encrypted with " + manifest().protection() + (manifest().needsPassphrase()
+  public UserError wrongSecretError() {
+    return new UserError(name + " is encrypted with " + manifest().secretDescription() + (manifest().needsPassphrase()
         ? ": give it with --passphrase-file"
         : ", which the cluster had at " + manifest().time() + ": give that token with --token-file, even if it has"
             + " been rotated since"));
   }
 
-  private InputStream from(long position) throws IOException {
+  private InputStream streamAt(long position) throws IOException {
     return new BufferedInputStream(Channels.newInputStream(channel.position(position)), BackupWriter.BUFFER_BYTES);
   }
 

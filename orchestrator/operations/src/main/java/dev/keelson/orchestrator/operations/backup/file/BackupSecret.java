@@ -72,7 +72,7 @@ public final class BackupSecret {
   }
 
   /** Returns the cipher for one backup's key. A token is random, so only a passphrase needs a slow derivation. */
-  SealedBox box(String salt) {
+  SealedBox keyCipher(String salt) {
     if (token.isPresent()) {
       return new SealedBox((text + salt).getBytes(StandardCharsets.UTF_8), PURPOSE);
     }

@@ -37,7 +37,7 @@ public final class BackupWriter {
     random.nextBytes(key);
     random.nextBytes(saltBytes);
     var salt = HexFormat.of().formatHex(saltBytes);
-    byte[] header = new Header(manifest, salt, secret.box(salt).seal(key, random)).encode();
+    byte[] header = new Header(manifest, salt, secret.keyCipher(salt).seal(key, random)).encode();
 
     var summed = new DigestOutputStream(new BufferedOutputStream(target, BUFFER_BYTES), Sha256.newDigest());
     summed.write(header);

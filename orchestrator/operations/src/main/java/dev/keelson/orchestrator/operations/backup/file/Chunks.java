@@ -56,7 +56,7 @@ final class Chunks {
     try {
       int length = in.readInt();
       if (length < TAG_BYTES || length > PLAIN_BYTES + TAG_BYTES) {
-        throw Damage.changed(name);
+        throw Damage.corrupted(name);
       }
       var chunk = new byte[length];
       in.readFully(chunk);
@@ -73,7 +73,7 @@ final class Chunks {
       cipher.updateAAD(header);
       return cipher.doFinal(input, 0, length);
     } catch (AEADBadTagException _) {
-      throw Damage.changed(name);
+      throw Damage.corrupted(name);
     } catch (GeneralSecurityException impossible) {
       throw new IllegalStateException("the Java runtime does not support ChaCha20-Poly1305", impossible);
     }

@@ -12,7 +12,7 @@ final class Damage {
     return new UserError(name + " is truncated: " + REMEDY);
   }
 
-  static UserError changed(String name) {
+  static UserError corrupted(String name) {
     return new UserError(name + " is damaged (its content does not match its checksum): " + REMEDY);
   }
 }

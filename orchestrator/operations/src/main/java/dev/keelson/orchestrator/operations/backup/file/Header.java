@@ -17,7 +17,7 @@ import java.util.Arrays;
  * @param sealedKey the key of the body, encrypted with the derived key
  */
 record Header(Manifest manifest, String salt, String sealedKey) {
-  static final int SUM_BYTES = 32;
+  static final int CHECKSUM_BYTES = 32;
 
   private static final byte[] MAGIC = "keelson backup\n".getBytes(StandardCharsets.US_ASCII);
   private static final int FORMAT = 1;
@@ -29,7 +29,7 @@ record Header(Manifest manifest, String salt, String sealedKey) {
 
   byte[] encode() {
     byte[] json = Records.encode(this);
-    var bytes = ByteBuffer.allocate(FIXED_BYTES + json.length + SUM_BYTES)
+    var bytes = ByteBuffer.allocate(FIXED_BYTES + json.length + CHECKSUM_BYTES)
         .put(MAGIC).putInt(FORMAT).putInt(json.length).put(json);
     var sum = Sha256.newDigest();
     sum.update(bytes.array(), 0, bytes.position());
@@ -50,23 +50,23 @@ record Header(Manifest manifest, String salt, String sealedKey) {
     int format = ByteBuffer.wrap(fixed).getInt(MAGIC.length);
     int length = ByteBuffer.wrap(fixed).getInt(MAGIC.length + Integer.BYTES);
     if (length < 0 || length > JSON_BYTES_MAX) {
-      throw Damage.changed(name);
+      throw Damage.corrupted(name);
     }
     byte[] json = in.readNBytes(length);
-    byte[] expected = in.readNBytes(SUM_BYTES);
-    if (expected.length < SUM_BYTES) {
+    byte[] expected = in.readNBytes(CHECKSUM_BYTES);
+    if (expected.length < CHECKSUM_BYTES) {
       throw Damage.truncated(name);
     }
     var sum = Sha256.newDigest();
     sum.update(fixed);
     if (!Arrays.equals(sum.digest(json), expected)) {
-      throw Damage.changed(name);
+      throw Damage.corrupted(name);
     }
     if (format != FORMAT) {
       throw new UserError(name + " has backup format " + format + ", but this release reads format " + FORMAT
           + ": install the release that wrote it, or a later one");
     }
-    return new Read(Records.decode(json, Header.class).orElseThrow(() -> Damage.changed(name)),
-        ByteBuffer.allocate(FIXED_BYTES + length + SUM_BYTES).put(fixed).put(json).put(expected));
+    return new Read(Records.decode(json, Header.class).orElseThrow(() -> Damage.corrupted(name)),
+        ByteBuffer.allocate(FIXED_BYTES + length + CHECKSUM_BYTES).put(fixed).put(json).put(expected));
   }
 }

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.operations.backup.file;
 
-import dev.keelson.orchestrator.volume.data.Copy;
+import dev.keelson.orchestrator.volume.data.BackupCopy;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashSet;
@@ -29,7 +29,7 @@ public record Manifest(String cluster, String storeClusterId, String time, long 
   /** The reason of a backup that is saved during a slow backup of volumes. It is kept until the next backup. */
   public static final String INTERIM = "interim";
   /** Explains {@link #lacksVolumes} to the user. */
-  public static final String LACK = "some chosen volumes have only an earlier snapshot, or none";
+  public static final String LACKS_VOLUMES_TEXT = "some chosen volumes have only an earlier snapshot, or none";
 
   public Manifest {
     var _ = Instant.parse(time);
@@ -49,13 +49,13 @@ public record Manifest(String cluster, String storeClusterId, String time, long 
     return reason.equals(INCOMPLETE) && volumesSince == 0;
   }
 
-  /** Hashes a {@link Copy#server} to a number. */
+  /** Hashes a {@link BackupCopy#server} to a number. */
   public static long ownerId(String owner) {
     return UUID.nameUUIDFromBytes(owner.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
   }
 
   /** Returns the copy that this backup took. Only the owner's copies are timed by the same clock as the manifest. */
-  public Optional<Copy> ownCopy(List<Copy> newestFirst) {
+  public Optional<BackupCopy> ownCopy(List<BackupCopy> newestFirst) {
     return newestFirst.stream().filter(copy -> ownerId(copy.server()) == volumesOwner).filter(copy -> {
       var saved = Instant.parse(copy.time());
       return saved.getEpochSecond() > volumesSince && !saved.isAfter(taken());
@@ -67,7 +67,7 @@ public record Manifest(String cluster, String storeClusterId, String time, long 
    * the backup's own, then its own, which is the only one that retention keeps for it. Without an own copy, returns the
    * newest.
    */
-  public List<Copy> choices(List<Copy> newestFirst) {
+  public List<BackupCopy> restoreCandidates(List<BackupCopy> newestFirst) {
     var own = ownCopy(newestFirst);
     if (own.isEmpty()) {
       return newestFirst.stream().limit(1).toList();
@@ -84,7 +84,7 @@ public record Manifest(String cluster, String storeClusterId, String time, long 
   }
 
   /** Names the secret that opens the backup. */
-  public String protection() {
+  public String secretDescription() {
     return needsPassphrase() ? "a passphrase" : "the server token that begins with \"" + tokenId + ".\"";
   }
 }

@@ -102,11 +102,11 @@ public final class UnlockedBackup {
     try (var in = new DataInputStream(
         new BufferedInputStream(new InflaterInputStream(body.open()), BackupWriter.BUFFER_BYTES))) {
       var contents = Records.decode(in.readNBytes(Math.max(in.readInt(), 0)), Contents.class)
-          .orElseThrow(() -> Damage.changed(name));
+          .orElseThrow(() -> Damage.corrupted(name));
       store.read(in);
       return contents;
     } catch (EOFException | ZipException _) {
-      throw Damage.changed(name);
+      throw Damage.corrupted(name);
     }
   }
 }

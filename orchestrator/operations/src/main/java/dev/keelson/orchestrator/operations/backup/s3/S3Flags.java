@@ -77,7 +77,7 @@ public final class S3Flags {
    * first, because restic would retry an unreachable one for minutes.
    */
   public Repository repository(String base) throws IOException {
-    if (!S3Url.isOne(base)) {
+    if (!S3Url.isS3Url(base)) {
       return new Repository(base, "", "", Map.of(), "");
     }
     var _ = target(S3Url.parse(base), Path.of("")).list();

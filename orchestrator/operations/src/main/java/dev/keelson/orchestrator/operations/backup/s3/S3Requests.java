@@ -44,9 +44,9 @@ final class S3Requests {
       response = request.response();
     } catch (MaxAttemptsExceededException failed) {
       var cause = Objects.requireNonNullElse(failed.getCause(), failed);
-      throw new IOException("cannot reach " + endpoint + " for " + url + ": " + Causes.ofCertificate(cause)
+      throw new IOException("cannot reach " + endpoint + " for " + url + ": " + Causes.describeCertificateError(cause)
           .map(text -> text.replaceFirst("; copy the keys.*", "; name its CA with --backup-s3-ca-file"))
-          .orElse(Causes.ofConnection(cause) + "; check that server and --backup-s3-endpoint"), failed);
+          .orElse(Causes.describeConnectionError(cause) + "; check that server and --backup-s3-endpoint"), failed);
     }
     if (!response.isOk() && !Set.of(tolerated).contains(response.statusCode())) {
       if (code(response).equals("InvalidObjectState")) { // Like a damaged file, it must not stop work on the others.

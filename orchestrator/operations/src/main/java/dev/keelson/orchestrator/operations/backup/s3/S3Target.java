@@ -26,7 +26,7 @@ import java.util.List;
 /** Backups in a folder of a bucket. Objects are transferred in parts, so memory does not grow with them. */
 public final class S3Target implements BackupTarget {
   private static final int NOT_FOUND = 404;
-  private static final int PAST_THE_END = 416;
+  private static final int RANGE_NOT_SATISFIABLE = 416;
   /** More than the header of a backup. */
   private static final int HEADER_BYTES = 64 << 10;
 
@@ -71,8 +71,8 @@ public final class S3Target implements BackupTarget {
 
   public boolean has(String name) throws IOException {
     var url = folder.resolve(name);
-    return requests.send(requests.to(HttpMethod.GET, url).header("Range", "bytes=0-0"), url, NOT_FOUND, PAST_THE_END)
-        .statusCode() != NOT_FOUND;
+    return requests.send(requests.to(HttpMethod.GET, url).header("Range", "bytes=0-0"), url, NOT_FOUND,
+        RANGE_NOT_SATISFIABLE).statusCode() != NOT_FOUND;
   }
 
   @Override
@@ -151,8 +151,8 @@ public final class S3Target implements BackupTarget {
     } catch (IOException failed) {
       try {
         var _ = requests.send(requests.to(HttpMethod.DELETE, url).query("uploadId", id), url);
-      } catch (IOException too) {
-        failed.addSuppressed(too);
+      } catch (IOException abortFailure) {
+        failed.addSuppressed(abortFailure);
       }
       throw failed;
     }
@@ -181,10 +181,10 @@ public final class S3Target implements BackupTarget {
 
   private Response range(S3Url url, long from, int bytes) throws IOException {
     return requests.send(requests.to(HttpMethod.GET, url).header("Range", "bytes=" + from + "-" + (from + bytes - 1)),
-        url, PAST_THE_END);
+        url, RANGE_NOT_SATISFIABLE);
   }
 
   private static byte[] content(Response range) {
-    return range.statusCode() == PAST_THE_END ? new byte[0] : range.content();
+    return range.statusCode() == RANGE_NOT_SATISFIABLE ? new byte[0] : range.content();
   }
 }

@@ -7,8 +7,8 @@ import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.client.ClientConnection;
 import dev.keelson.serving.http.client.ClientRequest;
-import dev.keelson.serving.http.client.Parsing;
 import dev.keelson.serving.http.client.Sockets;
+import dev.keelson.serving.http.client.Strictness;
 import dev.keelson.serving.http.tls.KeyStores;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -33,18 +33,18 @@ final class S3Transport implements HttpClient {
   /** The largest body of a request or response. */
   static final int PART_BYTES = 8 << 20;
 
-  private static final Duration CONNECT_MAX = Duration.ofSeconds(30);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
   /** Enough for a part at 250 kbit/s. */
-  private static final Duration REQUEST_MAX = Duration.ofMinutes(5);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(5);
   private static final int NO_CONTENT = 204;
 
   private final SSLContext tls;
 
-  S3Transport(Optional<Path> authorities) throws IOException {
+  S3Transport(Optional<Path> caFile) throws IOException {
     try {
       tls = SSLContext.getInstance("TLS");
-      tls.init(null, authorities.isEmpty() ? null
-          : new TrustManager[] {KeyStores.trusting(Certificates.read(authorities.get()))}, null);
+      tls.init(null, caFile.isEmpty() ? null
+          : new TrustManager[] {KeyStores.trusting(Certificates.read(caFile.get()))}, null);
     } catch (GeneralSecurityException unusable) {
       throw new IOException("cannot use the CA certificates for S3: " + unusable.getMessage(), unusable);
     }
@@ -54,13 +54,13 @@ final class S3Transport implements HttpClient {
   public ResponseInputStream request(URL url, String method, Map<String, String> headers, byte @Nullable [] body,
       int connectMillis, int readMillis) throws IOException {
     var host = url.getHost().replaceAll("[\\[\\]]", "");
-    var plain = GoDialer.connect(host, url.getPort() < 0 ? url.getDefaultPort() : url.getPort(), CONNECT_MAX);
-    var deadline = new CompletableFuture<Void>().orTimeout(REQUEST_MAX.toSeconds(), TimeUnit.SECONDS);
+    var plain = GoDialer.connect(host, url.getPort() < 0 ? url.getDefaultPort() : url.getPort(), CONNECT_TIMEOUT);
+    var deadline = new CompletableFuture<Void>().orTimeout(REQUEST_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     var _ = deadline.whenComplete((_, _) -> close(plain));
     try {
       var connection = new ClientConnection(
-          url.getProtocol().equals("https") ? Sockets.secure(tls, plain, host, true, CONNECT_MAX) : plain);
-      var head = connection.send(request(url, method, headers, body == null ? new byte[0] : body), Parsing.LENIENT);
+          url.getProtocol().equals("https") ? Sockets.startTls(tls, plain, host, true, CONNECT_TIMEOUT) : plain);
+      var head = connection.send(request(url, method, headers, body == null ? new byte[0] : body), Strictness.LENIENT);
       var in = head.status() == NO_CONTENT || method.equals("HEAD") ? InputStream.nullInputStream()
           : connection.body(head);
       byte[] content = in.readNBytes(PART_BYTES + 1);
@@ -71,15 +71,15 @@ final class S3Transport implements HttpClient {
           "content-range", List.of(head.first("content-range")),
           "content-length", List.of(Integer.toString(content.length))), new ByteArrayInputStream(content));
     } catch (IOException failed) {
-      throw deadline.isDone() ? new IOException("no response within " + REQUEST_MAX.toMinutes() + " minutes", failed)
-          : failed;
+      throw deadline.isDone() ? new IOException("no response within " + REQUEST_TIMEOUT.toMinutes() + " minutes",
+          failed) : failed;
     } finally {
       deadline.complete(null);
     }
   }
 
   private static ClientRequest request(URL url, String method, Map<String, String> signed, byte[] body) {
-    var headers = new ArrayList<>(Header.all(signed));
+    var headers = new ArrayList<>(Header.fromMap(signed));
     // The request adds these itself, but no length of zero.
     headers.removeIf(header -> header.name().matches("(?i)host|content-length"));
     if (body.length == 0 && (method.equals("POST") || method.equals("PUT"))) {
@@ -92,7 +92,7 @@ final class S3Transport implements HttpClient {
   private static void close(Socket socket) {
     try {
       socket.close();
-    } catch (IOException gone) {
+    } catch (IOException ignored) {
       // The connection is already lost.
     }
   }

@@ -13,7 +13,7 @@ public record S3Url(String bucket, String key) {
   private static final Pattern FORM = Pattern.compile("s3://(\\w[\\w.-]*)(?:/|/((?:[^/\\p{Cntrl}]+/?)++))?");
 
   /** Whether the location is meant as such a URL, and not as a path. */
-  public static boolean isOne(String location) {
+  public static boolean isS3Url(String location) {
     return location.startsWith(SCHEME);
   }
 

@@ -24,7 +24,7 @@ public record ClusterVolumes(Path kubeconfig, InstantSource clock, Consumer<Stri
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @Override
-  public Optional<String> copy(VolumeSettings settings, Round round) throws InterruptedException {
+  public Optional<String> copy(VolumeSettings settings, CopyRequest round) throws InterruptedException {
     try (var transport = connect()) {
       return new Copier(new RestClient(transport), settings, round, clock, progress).run();
     } catch (IOException | Refusal | Unreachable failed) {
@@ -34,17 +34,17 @@ public record ClusterVolumes(Path kubeconfig, InstantSource clock, Consumer<Stri
   }
 
   @Override
-  public Checked check(VolumeSettings settings, Series series) throws InterruptedException {
+  public CheckResult check(VolumeSettings settings, Series series) throws InterruptedException {
     try (var transport = connect()) {
       return new Checker(new RestClient(transport), settings, series, progress).run();
     } catch (IOException | Refusal | Unreachable failed) {
       progress.accept("Failed to check the snapshots of volumes; the next backup retries: " + Jobs.cause(failed));
-      return Checked.NOTHING;
+      return CheckResult.NOTHING;
     }
   }
 
   @Override
-  public int prune(VolumeSettings settings, Series series, Checked checked) throws InterruptedException {
+  public int prune(VolumeSettings settings, Series series, CheckResult checked) throws InterruptedException {
     try (var transport = connect()) {
       return new Pruner(new RestClient(transport), settings, series, progress).run(checked);
     } catch (IOException | Refusal | Unreachable failed) {
@@ -65,6 +65,6 @@ public record ClusterVolumes(Path kubeconfig, InstantSource clock, Consumer<Stri
   }
 
   private HttpsTransport connect() throws IOException {
-    return HttpsTransport.patient(Kubeconfig.read(kubeconfig), "keelson", TIMEOUT);
+    return HttpsTransport.withLongTimeouts(Kubeconfig.read(kubeconfig), "keelson", TIMEOUT);
   }
 }

@@ -9,13 +9,13 @@ import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
+import dev.keelson.orchestrator.volume.data.BackupCopy;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
-import dev.keelson.orchestrator.volume.data.Copy;
-import dev.keelson.orchestrator.volume.data.Handling;
-import dev.keelson.orchestrator.volume.data.Item;
 import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.JobItem;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Repository;
+import dev.keelson.orchestrator.volume.data.RepositoryOptions;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Asks the agents to back up the chosen volumes, one group at a time, and adds the snapshots to the catalog. */
-public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.Round round, InstantSource clock,
+public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.CopyRequest round, InstantSource clock,
     Consumer<String> progress) {
   private static final int NAMES_MAX = 10;
 
@@ -46,7 +46,7 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
     }
     var known = new Catalog(client).all().stream()
         .collect(Collectors.toMap(BackupRecord::volume, record -> record, (first, _) -> first));
-    var due = inTurns(LocalClaim.groups(client, chosen).stream().filter(group -> !group.stream()
+    var due = interleaveNamespaces(LocalClaim.groups(client, chosen).stream().filter(group -> !group.stream()
         .allMatch(claim -> recordOf(claim, known).filter(this::hasReusableCopy).isPresent())).toList());
     Repository repository;
     try {
@@ -56,7 +56,7 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
     }
     var lacking = new LinkedHashMap<String, List<LocalClaim>>();
     var mount = known.values().stream().flatMap(this::copies).filter(copy -> !copy.mount().isEmpty())
-        .max(Comparator.comparingLong(Copy::revision)).map(Copy::mount).orElse("");
+        .max(Comparator.comparingLong(BackupCopy::revision)).map(BackupCopy::mount).orElse("");
     for (var group : due) {
       // A pod that cannot be scheduled may name claims on several nodes.
       for (var part : group.stream().collect(Collectors.groupingBy(LocalClaim::node)).values()) {
@@ -82,7 +82,7 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
   }
 
   /** Keeps a namespace with many slow volumes from delaying all others. */
-  private static List<List<LocalClaim>> inTurns(List<List<LocalClaim>> groups) {
+  private static List<List<LocalClaim>> interleaveNamespaces(List<List<LocalClaim>> groups) {
     var counts = new HashMap<String, Integer>();
     var turns = new TreeMap<Integer, List<List<LocalClaim>>>();
     for (var group : groups) {
@@ -105,18 +105,20 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
     });
   }
 
-  private Stream<Copy> copies(BackupRecord record) {
+  private Stream<BackupCopy> copies(BackupRecord record) {
     return record.copies().stream().filter(copy -> copy.base().equals(settings.base()));
   }
 
-  /** Backs up one group. Takes the known {@link Handling#mount}, and returns the one that the node reported. */
+  /**
+   * Backs up one group. Takes the known {@link RepositoryOptions#mount}, and returns the one that the node reported.
+   */
   private Optional<String> copy(List<LocalClaim> group, String mount, Repository repository)
       throws IOException, InterruptedException {
     var node = group.getFirst().node();
     var catalog = new Catalog(client);
-    var items = new ArrayList<Item>();
+    var items = new ArrayList<JobItem>();
     for (var claim : group) {
-      requireInPlace(claim);
+      requireNotMoving(claim);
       items.add(item(claim, catalog, mount));
     }
     var results = new Agents(client).run(node, Jobs.create(Job.Kind.BACKUP, items, repository), settings.timeout(),
@@ -132,7 +134,7 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
         throw new UserError("node " + node + " reported no snapshot; see the log of its agent");
       }
       var used = results.getOrDefault(claim.volume().name() + ".bytes", "");
-      catalog.add(claim.volume(), Map.copyOf(claim.claim().metadata().labels()), new Copy(snapshot, time,
+      catalog.add(claim.volume(), Map.copyOf(claim.claim().metadata().labels()), new BackupCopy(snapshot, time,
           settings.base(), round.owner(), node, claim.bytes(), round.owner().equals(VolumeBackups.PINNED), revision,
           used.matches("\\d{1,18}") ? Long.valueOf(used) : null, ownMount.orElse("")));
       progress.accept("Backed up " + claim.key() + " as snapshot " + snapshot + " (pods paused for "
@@ -145,22 +147,23 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
   }
 
   /** Throws if the record is malformed, because the node would take its snapshots for leftovers. */
-  private Item item(LocalClaim claim, Catalog catalog, String mount) {
+  private JobItem item(LocalClaim claim, Catalog catalog, String mount) {
     var name = claim.volume().name();
     var record = catalog.find(name);
     var copies = record.stream().flatMap(this::copies).toList();
-    var parent = copies.stream().filter(copy -> copy.node().equals(claim.node())).limit(1).map(Copy::snapshot).toList();
+    var parent = copies.stream().filter(copy -> copy.node().equals(claim.node())).limit(1).map(BackupCopy::snapshot)
+        .toList();
     var elsewhere = record.stream().flatMap(known -> known.copies().stream())
-        .filter(copy -> !copy.base().equals(settings.base())).map(Copy::snapshot).toList();
-    return new Item(name, claim.bytes(), LocalStorage.isSized(claim.volume()), name, catalog.password(name), parent,
-        new Handling(copies.stream().map(Copy::snapshot).toList(), round.attempt(),
+        .filter(copy -> !copy.base().equals(settings.base())).map(BackupCopy::snapshot).toList();
+    return new JobItem(name, claim.bytes(), LocalStorage.isSized(claim.volume()), name, catalog.password(name), parent,
+        new RepositoryOptions(copies.stream().map(BackupCopy::snapshot).toList(), round.attempt(),
             record.map(known -> known.audit(settings.base()).reread()).orElse(""), true, elsewhere, mount));
   }
 
   /** Reads the volume again, because the groups before it may have taken hours. */
-  private void requireInPlace(LocalClaim claim) {
+  private void requireNotMoving(LocalClaim claim) {
     var volume = client.get(PersistentVolume.TYPE, ObjectKey.of(claim.volume()));
-    if (LocalClaim.transferAtWork(volume).isPresent()
+    if (LocalClaim.blockingTransfer(volume).isPresent()
         || !PersistentVolumes.localNode(volume).equals(Optional.of(claim.node()))) {
       throw new UserError(claim.key() + " is being moved or restored; take another backup afterwards");
     }

@@ -54,7 +54,7 @@ public record LocalClaim(PersistentVolumeClaim claim, PersistentVolume volume, S
   }
 
   /** Returns the volume's transfer, unless it only cleans up: a pod's finalizer could then block backups forever. */
-  static Optional<Transfer> transferAtWork(PersistentVolume volume) {
+  static Optional<Transfer> blockingTransfer(PersistentVolume volume) {
     return Transfer.of(volume).filter(transfer -> transfer.canAbort() || transfer.phase() == Transfer.Phase.COMMITTED);
   }
 

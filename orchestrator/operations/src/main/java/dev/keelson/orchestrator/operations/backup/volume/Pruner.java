@@ -8,9 +8,9 @@ import dev.keelson.orchestrator.operations.volume.Agents;
 import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
-import dev.keelson.orchestrator.volume.data.Handling;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.Repository;
+import dev.keelson.orchestrator.volume.data.RepositoryOptions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 public record Pruner(RestClient client, VolumeSettings settings, VolumeBackups.Series series,
     Consumer<String> progress) {
   /** See {@link VolumeBackups#prune}. */
-  public int run(VolumeBackups.Checked checked) throws IOException, InterruptedException {
-    var busy = Holders.list(client).busy();
+  public int run(VolumeBackups.CheckResult checked) throws IOException, InterruptedException {
+    var busy = SnapshotNodes.list(client).busy();
     var repository = settings.s3().repository(settings.base());
     int deleted = 0;
     for (var each : checked.sound()) {
@@ -39,7 +39,8 @@ public record Pruner(RestClient client, VolumeSettings settings, VolumeBackups.S
   private int delete(BackupRecord record, PrunePlan.Deletion deletion, Repository repository)
       throws InterruptedException {
     try {
-      var item = Jobs.item(client, record.volume(), deletion.snapshots(), new Handling(deletion.kept(), "", "", false));
+      var item = Jobs.item(client, record.volume(), deletion.snapshots(),
+          new RepositoryOptions(deletion.kept(), "", "", false));
       var results = new Agents(client).run(deletion.node(), Jobs.create(Job.Kind.FORGET, List.of(item), repository),
           settings.timeout(), line -> progress.accept(claim(record) + ": " + line)).results();
       Optional.ofNullable(results.get("warning")).ifPresent(text -> progress.accept("Warning: " + text));

@@ -24,10 +24,10 @@ import java.util.Set;
  */
 public record SavedVolumes(List<BackupRecord> catalog, Set<String> existing, Optional<Secret> key) {
   /** A store without this text has no catalog. */
-  public static final String MARK = "keelson-volume-";
+  public static final String RECORD_PREFIX = "keelson-volume-";
   public static final SavedVolumes NONE = new SavedVolumes(List.of(), Set.of(), Optional.empty());
 
-  private static final String RECORDS = "/registry/configmaps/kube-system/" + MARK;
+  private static final String RECORDS = "/registry/configmaps/kube-system/" + RECORD_PREFIX;
   private static final String VOLUMES = "/registry/persistentvolumes/";
   private static final String KEY = "/registry/secrets/" + Catalog.SECRET;
 

@@ -5,13 +5,13 @@ import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import dev.keelson.orchestrator.operations.backup.s3.S3Flags;
 import dev.keelson.orchestrator.operations.volume.Catalog;
-import dev.keelson.orchestrator.volume.data.Audit;
+import dev.keelson.orchestrator.volume.data.BackupCopy;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
-import dev.keelson.orchestrator.volume.data.Copy;
-import dev.keelson.orchestrator.volume.data.Handling;
-import dev.keelson.orchestrator.volume.data.Item;
+import dev.keelson.orchestrator.volume.data.CheckResult;
 import dev.keelson.orchestrator.volume.data.Job;
-import dev.keelson.orchestrator.volume.data.Verdict;
+import dev.keelson.orchestrator.volume.data.JobItem;
+import dev.keelson.orchestrator.volume.data.RepositoryHealth;
+import dev.keelson.orchestrator.volume.data.RepositoryOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,29 +33,30 @@ public record Verifier(RestClient client, S3Flags s3, Duration timeout, Consumer
 
   /** Throws a {@link UserError} unless all snapshots are intact. Findings go into the catalog, for the next backup. */
   public void run(Manifest backup, SavedVolumes saved, Depth depth) throws InterruptedException {
-    var holders = Holders.list(client);
+    var holders = SnapshotNodes.list(client);
     var live = new Catalog(client).all().stream()
         .collect(Collectors.toMap(BackupRecord::volume, record -> record, (first, _) -> first));
     var failures = new ArrayList<String>();
     for (var record : saved.catalog()) {
-      var now = Optional.ofNullable(live.get(record.volume()));
-      var choices = backup.choices(record.copies());
+      var liveRecord = Optional.ofNullable(live.get(record.volume()));
+      var choices = backup.restoreCandidates(record.copies());
       // Other servers prune their copies without regard to this backup.
-      var listed = choices.stream().filter(each -> now.filter(known -> isListed(known, each)).isPresent()).toList();
+      var listed = choices.stream().filter(each -> liveRecord.filter(known -> isListed(known, each)).isPresent())
+          .toList();
       var copy = listed.isEmpty() ? choices.getLast() : listed.getFirst();
       var claim = Pruner.claim(record);
       var node = Stream.of(copy.node(), holders.homes().getOrDefault(record.volume(), "")).filter(holders::isUp)
           .findFirst();
       if (!saved.existing().contains(record.volume())
-          && (depth == Depth.RESTORE || node.isEmpty() || now.isEmpty())) {
+          && (depth == Depth.RESTORE || node.isEmpty() || liveRecord.isEmpty())) {
         out.accept(claim + ": skipped snapshot " + copy.snapshot() + ", whose claim was deleted before the backup");
         continue;
       }
       try {
-        var verdict = ask(holders, node.orElse(copy.node()), record.withCopies(List.of(copy)), saved, depth);
+        var verdict = runJob(holders, node.orElse(copy.node()), record.withCopies(List.of(copy)), saved, depth);
         var problem = verdict.intact().contains(copy.snapshot()) ? ""
-            : Audit.describe(record.volume(), List.of(copy), verdict.problem());
-        now.ifPresent(known -> note(known, copy, problem, verdict.reread()));
+            : RepositoryHealth.describe(record.volume(), List.of(copy), verdict.problem());
+        liveRecord.ifPresent(known -> recordResult(known, copy, problem, verdict.reread()));
         if (problem.isEmpty()) {
           out.accept(claim + ": snapshot " + copy.snapshot() + " of " + copy.time() + success(verdict, depth));
           continue;
@@ -71,20 +72,20 @@ public record Verifier(RestClient client, S3Flags s3, Duration timeout, Consumer
     }
   }
 
-  private Verdict ask(Holders holders, String node, BackupRecord record, SavedVolumes saved, Depth depth)
+  private CheckResult runJob(SnapshotNodes holders, String node, BackupRecord record, SavedVolumes saved, Depth depth)
       throws IOException, InterruptedException {
     var volume = record.volume();
     var copy = record.copies().getFirst();
     var password = saved.key().map(key -> Catalog.password(key, volume))
         .orElseGet(() -> new Catalog(client).password(volume));
-    var item = new Item(volume, 0, false, volume, password, List.of(copy.snapshot()),
-        new Handling(List.of(), "", Handling.ALL_DATA, false));
+    var item = new JobItem(volume, 0, false, volume, password, List.of(copy.snapshot()),
+        new RepositoryOptions(List.of(), "", RepositoryOptions.ALL_DATA, false));
     var job = Jobs.create(depth == Depth.READ ? Job.Kind.CHECK : Job.Kind.REHEARSE, List.of(item),
         s3.repository(copy.base()));
-    return holders.ask(node, job, timeout, line -> out.accept(Pruner.claim(record) + ": " + line));
+    return holders.runCheck(node, job, timeout, line -> out.accept(Pruner.claim(record) + ": " + line));
   }
 
-  private static String success(Verdict verdict, Depth depth) {
+  private static String success(CheckResult verdict, Depth depth) {
     if (verdict.restored()) {
       return " was restored, and matches its checksums";
     }
@@ -92,21 +93,21 @@ public record Verifier(RestClient client, S3Flags s3, Duration timeout, Consumer
         + (verdict.problem().isEmpty() ? "" : "; but other snapshots are not: " + verdict.problem());
   }
 
-  private static boolean isListed(BackupRecord record, Copy copy) {
+  private static boolean isListed(BackupRecord record, BackupCopy copy) {
     return record.copies().stream().anyMatch(each -> each.snapshot().equals(copy.snapshot()));
   }
 
   /** A snapshot that is no longer in the catalog was pruned, so it does not count as lost. */
-  private void note(BackupRecord now, Copy copy, String problem, String reread) {
-    new Catalog(client).audit(now.volume(), copy.base(), audit -> {
+  private void recordResult(BackupRecord liveRecord, BackupCopy copy, String problem, String reread) {
+    new Catalog(client).updateAudit(liveRecord.volume(), copy.base(), audit -> {
       var lost = new ArrayList<>(audit.lost());
       boolean wasLost = lost.remove(copy.snapshot());
-      boolean isLost = isListed(now, copy) && !problem.isEmpty();
+      boolean isLost = isListed(liveRecord, copy) && !problem.isEmpty();
       if (isLost) {
         lost.add(copy.snapshot());
       }
-      return new Audit(lost, isLost || wasLost ? problem : audit.problem(), reread.isEmpty() ? audit.reread() : reread,
-          audit.round(), audit.unchecked(), audit.awaitsUpgrade());
+      return new RepositoryHealth(lost, isLost || wasLost ? problem : audit.problem(), reread.isEmpty() ? audit.reread()
+          : reread, audit.round(), audit.unchecked(), audit.awaitsUpgrade());
     });
   }
 }

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.operations.backup.volume;
 
 import dev.keelson.orchestrator.operations.backup.destination.Moment;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
-import dev.keelson.orchestrator.volume.data.Handling;
+import dev.keelson.orchestrator.volume.data.RepositoryOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,10 +18,10 @@ public interface VolumeBackups {
   /**
    * A request for new copies.
    *
-   * @param attempt see {@link Handling#attempt}
+   * @param attempt see {@link RepositoryOptions#attempt}
    * @param since volumes of which the owner has a later copy are skipped
    */
-  record Round(String owner, String attempt, Moment since) {}
+  record CopyRequest(String owner, String attempt, Moment since) {}
 
   /**
    * The store's backups, on which the retention of the owner's copies depends.
@@ -36,23 +36,23 @@ public interface VolumeBackups {
    * @param loss names the snapshots that were found to be missing or damaged for the first time
    * @param sound the volumes without such a snapshot
    */
-  record Checked(Optional<String> loss, List<Surveyed> sound) {
-    public static final Checked NOTHING = new Checked(Optional.empty(), List.of());
+  record CheckResult(Optional<String> loss, List<CheckedVolume> sound) {
+    public static final CheckResult NOTHING = new CheckResult(Optional.empty(), List.of());
   }
 
   /** A record with only the copies in the checked repository. */
-  record Surveyed(BackupRecord record, Survey survey) {}
+  record CheckedVolume(BackupRecord record, SnapshotChecks survey) {}
 
   /**
    * Backs up as many of the chosen volumes as possible.
    *
    * @return the claims that are lacking, with the cause; empty if none is
    */
-  Optional<String> copy(VolumeSettings settings, Round round) throws InterruptedException;
+  Optional<String> copy(VolumeSettings settings, CopyRequest round) throws InterruptedException;
 
   /** Checks the repositories. The catalog gets the findings, or the reason why there are none. */
-  Checked check(VolumeSettings settings, Series series) throws InterruptedException;
+  CheckResult check(VolumeSettings settings, Series series) throws InterruptedException;
 
   /** Deletes the owner's copies that no store backup needs, and returns how many. The next call retries failures. */
-  int prune(VolumeSettings settings, Series series, Checked checked) throws InterruptedException;
+  int prune(VolumeSettings settings, Series series, CheckResult checked) throws InterruptedException;
 }

@@ -18,10 +18,10 @@ record VolumeChoice(String text, Predicate<PersistentVolumeClaim> matches) {
       if (text.equals("all")) {
         return new VolumeChoice(text, _ -> true);
       }
-      if (text.startsWith("namespace:") && Names.label(value).isEmpty()) {
+      if (text.startsWith("namespace:") && Names.labelErrors(value).isEmpty()) {
         return new VolumeChoice(text, claim -> claim.metadata().namespace().equals(value));
       }
-      if (text.startsWith("class:") && Names.subdomain(value).isEmpty()) {
+      if (text.startsWith("class:") && Names.subdomainErrors(value).isEmpty()) {
         return new VolumeChoice(text, claim -> VolumeClaims.storageClass(claim).equals(value));
       }
       if (text.startsWith("label:") && !value.isBlank()) {

@@ -21,7 +21,7 @@ public final class VolumeFlags {
           + " label:SELECTOR. Repeat it to include more (default: none).")
   private List<VolumeChoice> choices = List.of();
 
-  @Option(names = "--backup-volumes-repository", paramLabel = "DIR|URL", converter = Base.class,
+  @Option(names = "--backup-volumes-repository", paramLabel = "DIR|URL", converter = LocationConverter.class,
       description = "Location of the volumes' restic repositories: an existing directory on each volume's node, or"
           + " s3://BUCKET/PATH (default: the folder volumes in --backup-s3-url).")
   private @Nullable String repository;
@@ -37,11 +37,11 @@ public final class VolumeFlags {
   }
 
   /** Normalizes a location, because it is compared with the locations of snapshots. */
-  public static final class Base implements ITypeConverter<String> {
+  public static final class LocationConverter implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
       try {
-        if (S3Url.isOne(text)) {
+        if (S3Url.isS3Url(text)) {
           return S3Url.parse(text).toString().replaceFirst("/$", "");
         }
       } catch (UserError malformed) {
@@ -62,8 +62,8 @@ public final class VolumeFlags {
     return Objects.requireNonNullElse(timeout, Duration.ofHours(24));
   }
 
-  public boolean namesBucket() {
-    return repository != null && S3Url.isOne(repository);
+  public boolean usesS3() {
+    return repository != null && S3Url.isS3Url(repository);
   }
 
   /** Returns these flags, with the missing ones taken from {@code defaults}. */
@@ -88,7 +88,7 @@ public final class VolumeFlags {
         .or(() -> folder.map(url -> url.toString().replaceFirst("/?$", "/volumes")))
         .orElseThrow(() -> new UserError("--backup-volumes needs a place for the data: add"
             + " --backup-volumes-repository or --backup-s3-url"));
-    if (S3Url.isOne(base)) {
+    if (S3Url.isS3Url(base)) {
       s3.check();
     }
     return Optional.of(new VolumeSettings(choices, base, s3, timeout()));

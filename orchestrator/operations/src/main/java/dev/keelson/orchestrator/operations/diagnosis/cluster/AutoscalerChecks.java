@@ -48,8 +48,8 @@ final class AutoscalerChecks {
         var finding = !facts.isMissing(type, target.namespace(), target.name())
             ? reported(self, failure).consequenceOf(target)
             : Finding.error("AutoscalerWithoutTarget", self, "Its target, the " + target + ", does not exist.",
-                    "Create it, or correct the scaleTargetRef" + References.hint(facts, type, target) + ".")
-                .since(Reported.since(failure)).pendingUntil(References.due(autoscaler));
+                    "Create it, or correct the scaleTargetRef" + References.didYouMean(facts, type, target) + ".")
+                .since(Reported.since(failure)).pendingUntil(References.graceEnd(autoscaler));
         return finding.relatedTo(target).suspecting(target);
       }
     }
@@ -60,10 +60,11 @@ final class AutoscalerChecks {
     var message = failure.message().replaceFirst("^the HPA [^:]*: ", "");
     boolean lacksRequest = message.contains("missing request for");
     var finding = failure.reason().endsWith("Metric")
-        ? Finding.warning("AutoscalerWithoutMetrics", self, Phrases.quoting("The autoscaler has no metrics", message),
+        ? Finding.warning("AutoscalerWithoutMetrics", self,
+            Phrases.withMessage("The autoscaler has no metrics", message),
             lacksRequest ? "Give each container of the target a request for this resource."
                 : "Check that the target's pods are ready, and that an API serves this metric.")
-        : Finding.warning("AutoscalerFailing", self, Phrases.quoting("The autoscaler cannot scale", message),
+        : Finding.warning("AutoscalerFailing", self, Phrases.withMessage("The autoscaler cannot scale", message),
             "Check the scaleTargetRef, and that no other autoscaler selects the same pods.");
     var since = Reported.since(failure);
     return finding.since(since).pendingUntil(since.plus(lacksRequest ? References.GRACE : GRACE));

@@ -35,7 +35,7 @@ record ClaimChecks(PersistentVolumeClaim claim, Facts facts) {
   }
 
   static List<Ref> liveUsers(ApiObject claim, Facts facts) {
-    return facts.users(claim).stream().filter(pod -> !PodPhases.isEnded(pod))
+    return facts.podsUsing(claim).stream().filter(pod -> !PodPhases.isTerminal(pod))
         .map(pod -> Ref.of(Pod.TYPE, pod)).toList();
   }
 
@@ -50,8 +50,9 @@ record ClaimChecks(PersistentVolumeClaim claim, Facts facts) {
           "Restore the volume, or delete the claim and create it again without its data.").suspecting(volume));
     }
     if (!volume.name().isEmpty()) {
-      return Optional.of(error("NoMatchingVolume", Phrases.quoting("The claim cannot bind to the " + volume,
-          obstacle(volume.name())), "Provide a free volume of this name that fits, or create the claim again without"
+      return Optional.of(error("NoMatchingVolume", Phrases.withMessage("The claim cannot bind to the " + volume,
+          bindingProblem(volume.name())),
+          "Provide a free volume of this name that fits, or create the claim again without"
           + " volumeName.").relatedTo(volume).suspecting(volume));
     }
     if (VolumeClaims.wantsDefaultClass(claim)) {
@@ -65,7 +66,7 @@ record ClaimChecks(PersistentVolumeClaim claim, Facts facts) {
         : withClass(storageClass).map(finding -> finding.relatedTo(storageClass).suspecting(storageClass));
   }
 
-  private String obstacle(String name) {
+  private String bindingProblem(String name) {
     return facts.isMissing(PersistentVolume.TYPE, "", name) ? "it does not exist"
         : facts.find(PersistentVolume.TYPE, "", name)
             .map(volume -> PersistentVolumes.isFree(volume) || PersistentVolumes.isFor(volume, claim)
@@ -76,20 +77,21 @@ record ClaimChecks(PersistentVolumeClaim claim, Facts facts) {
   private Optional<Finding> withClass(Ref wanted) {
     if (facts.isMissing(StorageClass.TYPE, "", wanted.name())) {
       return Optional.of(error("MissingStorageClass", "The " + wanted + " does not exist.", "Create the class, or"
-          + " create the claim again with an existing one" + References.hint(facts, StorageClass.TYPE, wanted) + "."));
+          + " create the claim again with an existing one" + References.didYouMean(facts, StorageClass.TYPE, wanted)
+          + "."));
     }
     var storageClass = facts.find(StorageClass.TYPE, "", wanted.name()).orElse(StorageClass.ABSENT);
     boolean waitsForPod = storageClass.volumeBindingMode() == VolumeBindingMode.WAIT_FOR_FIRST_CONSUMER
         && VolumeClaims.selectedNode(claim).isEmpty();
     var finding = storageClass.provisioner().equals(STATIC_ONLY)
         ? Optional.of(noVolume()).filter(_ -> !waitsForPod || nothingFits())
-        : failure().or(() -> waitsForPod ? Optional.empty() : silence());
+        : provisioningFailure().or(() -> waitsForPod ? Optional.empty() : provisionerNotResponding());
     return finding.filter(_ -> !waitsForPod || !liveUsers(claim, facts).isEmpty());
   }
 
   private boolean nothingFits() {
-    return facts.list(PersistentVolume.TYPE, "").filter(volumes -> VolumeMatch.free(claim, volumes).isEmpty()
-        && VolumeMatch.setAside(claim, volumes).isEmpty()).isPresent();
+    return facts.list(PersistentVolume.TYPE, "").filter(volumes -> VolumeMatch.findAvailable(claim, volumes).isEmpty()
+        && VolumeMatch.findReserved(claim, volumes).isEmpty()).isPresent();
   }
 
   private Finding noVolume() {
@@ -100,27 +102,27 @@ record ClaimChecks(PersistentVolumeClaim claim, Facts facts) {
             + ".", "Create such a volume, or create the claim again with a class that provisions volumes.");
   }
 
-  private Optional<Finding> failure() {
+  private Optional<Finding> provisioningFailure() {
     return Reported.lastEvent(claim, "ProvisioningFailed", facts).map(event -> error("ProvisioningFailed",
-        Phrases.quoting("The volume cannot be provisioned", event.message()),
+        Phrases.withMessage("The volume cannot be provisioned", event.message()),
         "Correct the StorageClass, or create the claim again with a class and settings that work."));
   }
 
-  private Optional<Finding> silence() {
+  private Optional<Finding> provisionerNotResponding() {
     var provisioner = claim.annotation(VolumeAnnotations.PROVISIONER);
     if (provisioner.isEmpty()) {
       return Optional.empty();
     }
     // The claim may have waited for its first pod for days.
-    var asked = Reported.lastEvent(claim, "ExternalProvisioning", facts).flatMap(Event::firstTimestamp)
-        .orElseGet(() -> References.created(claim));
+    var requestedAt = Reported.lastEvent(claim, "ExternalProvisioning", facts).flatMap(Event::firstTimestamp)
+        .orElseGet(() -> References.creationTime(claim));
     return Optional.of(error("NoProvisioner", "The provisioner " + provisioner + " has not created a volume.",
             "Check that it is installed and running, or create the claim again with another class.")
-        .pendingUntil(asked.plus(PROVISIONING_GRACE)));
+        .pendingUntil(requestedAt.plus(PROVISIONING_GRACE)));
   }
 
   private Finding error(String code, String cause, String remedy) {
     return Finding.error(code, Ref.of(PersistentVolumeClaim.TYPE, claim), cause, remedy)
-        .pendingUntil(References.due(claim));
+        .pendingUntil(References.graceEnd(claim));
   }
 }

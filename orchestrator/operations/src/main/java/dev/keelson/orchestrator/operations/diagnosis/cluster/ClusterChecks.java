@@ -17,7 +17,7 @@ public final class ClusterChecks {
   }
 
   /** {@link #all} includes this check only for common kinds. */
-  public static <T extends ApiObject> Check<T> ofAnyKind(ObjectType<T> type) {
+  public static <T extends ApiObject> Check<T> stuckDeletionCheck(ObjectType<T> type) {
     return DeletionChecks.of(type);
   }
 }

@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.operations.diagnosis.cluster;
 
 import dev.keelson.orchestrator.operations.diagnosis.finding.Check;
+import dev.keelson.orchestrator.operations.diagnosis.finding.ConsoleTab;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
-import dev.keelson.orchestrator.operations.diagnosis.finding.Look;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.pod.PodPhases;
@@ -46,7 +46,7 @@ final class DeletionChecks {
   private static final Duration GRACE = Duration.ofMinutes(1);
   /** The grace period for deletions that only wait for other objects, such as pods with a long grace period. */
   private static final Duration CONTENT_GRACE = Duration.ofMinutes(5);
-  private static final String RELEASE =
+  private static final String FINALIZER_REMEDY =
       "Start the controller that handles the finalizer; if it is gone for good, remove the finalizer from the object.";
   /** Other checks read these kinds anyway. */
   private static final List<ObjectType<?>> NAMESPACED = List.of(Pod.TYPE, Deployment.TYPE, ReplicaSet.TYPE,
@@ -67,20 +67,20 @@ final class DeletionChecks {
     return new Check<>(type, ApiObject::isDeleting, (object, facts) -> {
       var self = Ref.of(type, object);
       if (self.is(Namespace.TYPE)) {
-        return List.of(namespace(self, Namespace.of(object.json()), facts).since(deleted(object)));
+        return List.of(namespace(self, Namespace.of(object.json()), facts).since(deletionTime(object)));
       }
       // A pod that still has a grace period waits for its node, not for its finalizers.
-      return !isHeld(object) || object.metadata().deletionGracePeriodSeconds().orElse(0) > 0 ? List.of()
-          : List.of(held(self, object, facts).since(deleted(object))
+      return !awaitsFinalizers(object) || object.metadata().deletionGracePeriodSeconds().orElse(0) > 0 ? List.of()
+          : List.of(held(self, object, facts).since(deletionTime(object))
               .consequenceOf(Ref.of(Namespace.TYPE, "", object.namespace())));
     });
   }
 
-  private static boolean isHeld(ApiObject object) {
+  private static boolean awaitsFinalizers(ApiObject object) {
     return object.isDeleting() && !object.metadata().finalizers().isEmpty();
   }
 
-  private static Instant deleted(ApiObject object) {
+  private static Instant deletionTime(ApiObject object) {
     return object.metadata().deletionTimestamp().orElse(Instant.EPOCH);
   }
 
@@ -89,12 +89,12 @@ final class DeletionChecks {
     if (finalizers.contains("foregroundDeletion")
         || finalizers.contains("customresourcecleanup.apiextensions.k8s.io")) {
       return Finding.warning(CODE, self, "The deletion waits until the objects that it owns are deleted.",
-          "Check why these objects remain.").pendingUntil(deleted(object).plus(CONTENT_GRACE));
+          "Check why these objects remain.").pendingUntil(deletionTime(object).plus(CONTENT_GRACE));
     }
     Finding finding;
     if (self.is(PersistentVolumeClaim.TYPE) && finalizers.contains("kubernetes.io/pvc-protection")) {
-      finding = inUse(self, facts.users(object).stream().filter(pod -> !pod.spec().nodeName().isEmpty())
-          .sorted(Comparator.comparing(PodPhases::isEnded)).map(pod -> Ref.of(Pod.TYPE, pod)).toList());
+      finding = inUse(self, facts.podsUsing(object).stream().filter(pod -> !pod.spec().nodeName().isEmpty())
+          .sorted(Comparator.comparing(PodPhases::isTerminal)).map(pod -> Ref.of(Pod.TYPE, pod)).toList());
     } else if (self.is(PersistentVolume.TYPE) && finalizers.contains("kubernetes.io/pv-protection")) {
       var claim = PersistentVolumes.claim(PersistentVolume.of(object.json()));
       finding = Finding.warning(CODE, self, "The deletion waits, because the claim " + claim + " is bound to it.",
@@ -103,7 +103,7 @@ final class DeletionChecks {
     } else {
       finding = waiting(self, finalizers);
     }
-    return finding.pendingUntil(deleted(object).plus(GRACE));
+    return finding.pendingUntil(deletionTime(object).plus(GRACE));
   }
 
   private static Finding inUse(Ref claim, List<Ref> pods) {
@@ -114,15 +114,15 @@ final class DeletionChecks {
 
   private static Finding waiting(Ref self, List<String> finalizers) {
     return Finding.warning(CODE, self, "The deletion waits for the finalizer" + (finalizers.size() > 1 ? "s " : " ")
-        + String.join(", ", finalizers) + ".", RELEASE).lookAt(Look.yaml(self));
+        + String.join(", ", finalizers) + ".", FINALIZER_REMEDY).lookAt(ConsoleTab.yaml(self));
   }
 
   private static Finding namespace(Ref self, Namespace namespace, Facts facts) {
-    var due = deleted(namespace).plus(GRACE);
+    var due = deletionTime(namespace).plus(GRACE);
     var failure = message(namespace, "NamespaceDeletionDiscoveryFailure")
         .or(() -> message(namespace, "NamespaceDeletionContentFailure"));
     if (failure.isPresent()) {
-      return Finding.warning(CODE, self, Phrases.quoting("The deletion cannot finish", failure.get()),
+      return Finding.warning(CODE, self, Phrases.withMessage("The deletion cannot finish", failure.get()),
           "Repair or delete the APIService or webhook that fails.").pendingUntil(due);
     }
     var content = message(namespace, "NamespaceContentRemaining").map(DeletionChecks::details);
@@ -130,19 +130,19 @@ final class DeletionChecks {
     if (finalizers.isPresent()) {
       var held = NAMESPACED.stream().flatMap(type -> heldIn(type, namespace.name(), facts)).toList();
       return Finding.warning(CODE, self, "The deletion waits for finalizers of its objects: " + finalizers.get()
-              + content.map(text -> "; what remains is " + text).orElse("") + ".", RELEASE)
-          .relatedTo(held).lookAt(Look.yaml(held.isEmpty() ? self : held.getFirst())).pendingUntil(due);
+              + content.map(text -> "; what remains is " + text).orElse("") + ".", FINALIZER_REMEDY)
+          .relatedTo(held).lookAt(ConsoleTab.yaml(held.isEmpty() ? self : held.getFirst())).pendingUntil(due);
     }
     var own = Stream.concat(namespace.metadata().finalizers().stream(), namespace.spec().finalizers().texts().stream())
         .filter(name -> !name.equals("kubernetes")).toList();
     return content.isEmpty() && !own.isEmpty() ? waiting(self, own).pendingUntil(due)
-        : Finding.warning(CODE, self, Phrases.quoting("The deletion waits for its objects", content.orElse("")),
+        : Finding.warning(CODE, self, Phrases.withMessage("The deletion waits for its objects", content.orElse("")),
                 "Check why they remain; a pod does while its node is down.")
-            .pendingUntil(deleted(namespace).plus(CONTENT_GRACE));
+            .pendingUntil(deletionTime(namespace).plus(CONTENT_GRACE));
   }
 
   private static <T extends ApiObject> Stream<Ref> heldIn(ObjectType<T> type, String namespace, Facts facts) {
-    return facts.list(type, namespace).orElse(List.of()).stream().filter(DeletionChecks::isHeld)
+    return facts.list(type, namespace).orElse(List.of()).stream().filter(DeletionChecks::awaitsFinalizers)
         .map(object -> Ref.of(type, object));
   }
 

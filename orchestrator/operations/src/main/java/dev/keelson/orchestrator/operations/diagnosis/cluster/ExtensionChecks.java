@@ -33,8 +33,8 @@ final class ExtensionChecks {
   /** An extension is usually registered together with the Deployment that serves it. */
   private static final Duration START_GRACE = Duration.ofMinutes(1);
   /** How long a failed call is reported; without another call, it is unknown whether the webhook was repaired. */
-  private static final Duration FAILURE_SHOWN = Duration.ofMinutes(10);
-  private static final int HTTPS = 443;
+  private static final Duration FAILURE_RETENTION = Duration.ofMinutes(10);
+  private static final int HTTPS_PORT = 443;
 
   private record Webhook(String name, WebhookClientConfig client, FailurePolicyType policy) {}
 
@@ -53,12 +53,12 @@ final class ExtensionChecks {
 
   private static <T extends ApiObject> Check<T> webhooks(ObjectType<T> type, Function<T, Stream<Webhook>> webhooks) {
     return new Check<>(type, _ -> true, (configuration, facts) -> webhooks.apply(configuration)
-        .flatMap(each -> webhook(Ref.of(type, configuration), References.created(configuration), each, facts))
+        .flatMap(each -> webhook(Ref.of(type, configuration), References.creationTime(configuration), each, facts))
         .toList());
   }
 
   private static Stream<Finding> webhook(Ref self, Instant created, Webhook webhook, Facts facts) {
-    var certificate = CertificateChecks.ofBundle(self, webhook.client().caBundle(), facts.now()).stream();
+    var certificate = CertificateChecks.checkBundle(self, webhook.client().caBundle(), facts.now()).stream();
     if (!webhook.client().hasService()) {
       return Stream.concat(failedCall(self, webhook, facts, () -> Instant.MIN).stream(), certificate);
     }
@@ -68,8 +68,8 @@ final class ExtensionChecks {
         ? Optional.of(unavailable(self, webhook, service, "does not exist")
             .pendingUntil(created.plus(References.GRACE)))
         : facts.find(Service.TYPE, wanted.namespace(), wanted.name())
-            .flatMap(found -> obstacle(found, wanted.port().orElse(HTTPS), facts).map(obstacle ->
-                unavailable(self, webhook, service, obstacle).suspecting(ServiceChecks.deployments(found, facts))
+            .flatMap(found -> serviceProblem(found, wanted.port().orElse(HTTPS_PORT), facts).map(problem ->
+                unavailable(self, webhook, service, problem).suspecting(ServiceChecks.deployments(found, facts))
                     .pendingUntil(created.plus(START_GRACE))));
     var cause = failure.or(() -> failedCall(self, webhook, facts, () -> lastReady(service, facts))
         .map(finding -> finding.suspecting(service)));
@@ -79,10 +79,10 @@ final class ExtensionChecks {
   /** @param started when the webhook's server last started, which may have repaired it */
   private static Optional<Finding> failedCall(Ref self, Webhook webhook, Facts facts, Supplier<Instant> started) {
     return facts.outage(self, webhook.name())
-        .filter(outage -> facts.now().isBefore(outage.last().plus(FAILURE_SHOWN))
+        .filter(outage -> facts.now().isBefore(outage.last().plus(FAILURE_RETENTION))
             && outage.last().isAfter(started.get()))
         .map(outage -> failing(self, webhook,
-            Phrases.quoting("; its last call failed", Phrases.after("failed to call webhook: ", outage.error())),
+            Phrases.withMessage("; its last call failed", Phrases.after("failed to call webhook: ", outage.error())),
             "Repair the webhook's server, correct its address or caBundle, or delete this configuration.")
             .since(outage.first()));
   }
@@ -96,7 +96,7 @@ final class ExtensionChecks {
         .map(ready -> Reported.since(ready).plusSeconds(2)).max(Comparator.naturalOrder()).orElse(Instant.MIN);
   }
 
-  private static Optional<String> obstacle(Service service, int port, Facts facts) {
+  private static Optional<String> serviceProblem(Service service, int port, Facts facts) {
     if (service.spec().type() == ServiceType.EXTERNAL_NAME) {
       return Optional.empty();
     }
@@ -107,8 +107,8 @@ final class ExtensionChecks {
   }
 
   /** The webhooks of one Service fail together, and give one finding for each policy. */
-  private static Finding unavailable(Ref self, Webhook webhook, Ref service, String obstacle) {
-    var why = ", because its Service " + service.namespace() + "/" + service.name() + " " + obstacle + ".";
+  private static Finding unavailable(Ref self, Webhook webhook, Ref service, String problem) {
+    var why = ", because its Service " + service.namespace() + "/" + service.name() + " " + problem + ".";
     var remedy = "Repair the webhook's Service and pods, or delete this configuration if the webhook was uninstalled.";
     return failing(self, webhook, why, remedy).suspecting(service);
   }
@@ -125,12 +125,12 @@ final class ExtensionChecks {
     var self = Ref.of(APIService.TYPE, api);
     var service = Ref.of(Service.TYPE, api.spec().service().namespace(), api.spec().service().name());
     var failure = api.status().condition("Available").filter(AnyCondition::isFalse).map(condition ->
-        Finding.error("APIServiceUnavailable", self, Phrases.quoting("The API is unavailable", condition.message()),
+        Finding.error("APIServiceUnavailable", self, Phrases.withMessage("The API is unavailable", condition.message()),
                 "Repair its Service and pods, or delete the APIService; until then, namespaces cannot be deleted.")
             .suspecting(service).suspecting(facts.find(Service.TYPE, service.namespace(), service.name())
                 .map(found -> ServiceChecks.deployments(found, facts)).orElse(List.of()))
             .since(Reported.since(condition)).pendingUntil(Reported.since(condition).plus(START_GRACE)));
-    var certificate = CertificateChecks.ofBundle(self, api.spec().caBundle(), facts.now());
+    var certificate = CertificateChecks.checkBundle(self, api.spec().caBundle(), facts.now());
     return Stream.concat(certificate.stream(), failure.stream()).map(finding -> finding.relatedTo(service)).toList();
   }
 }

@@ -72,7 +72,7 @@ final class LocalVolumeChecks {
         .flatMap(name -> facts.find(PersistentVolumeClaim.TYPE, name.group(1), name.group(2)).stream())
         .filter(claim -> lacksBackupAfter(failed, claim, facts))
         .map(claim -> Finding.warning("VolumeBackupFailed", Ref.of(PersistentVolumeClaim.TYPE, claim),
-                Phrases.quoting("The last backup lacks this volume", lacking.group(2)),
+                Phrases.withMessage("The last backup lacks this volume", lacking.group(2)),
                 "Check the volume's node and the backup target; \"keelson volumes\" shows the last good backup.")
             .since(failed).withoutSuspects()).toList();
   }

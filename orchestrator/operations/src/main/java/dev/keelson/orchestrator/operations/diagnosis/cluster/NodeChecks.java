@@ -46,14 +46,14 @@ final class NodeChecks {
     var remedy = "Check the machine, its network and its agent; if it is gone for good, run \"keelson remove "
         + node.name() + "\".";
     if (FencedNodes.isFenced(node)) {
-      return Finding.error("NodeFenced", self, Phrases.quoting("The node is fenced, and its pods that request"
+      return Finding.error("NodeFenced", self, Phrases.withMessage("The node is fenced, and its pods that request"
           + " fencing were stopped, because its lease was not renewed", evidence), remedy);
     }
     if (Machines.isLost(node)) {
-      return Finding.error("NodeLost", self, Phrases.quoting("The machine is lost", evidence), remedy);
+      return Finding.error("NodeLost", self, Phrases.withMessage("The machine is lost", evidence), remedy);
     }
-    return Finding.error("NodeNotReady", self, Phrases.quoting("The node is not ready", evidence),
+    return Finding.error("NodeNotReady", self, Phrases.withMessage("The node is not ready", evidence),
             ready.isFalse() ? "Read the log of the node's agent, and check its container runtime." : remedy)
-        .pendingUntil(References.created(node).plus(JOIN_GRACE));
+        .pendingUntil(References.creationTime(node).plus(JOIN_GRACE));
   }
 }

@@ -45,7 +45,7 @@ final class QuotaChecks {
             "The quota is used up for " + String.join(", ", exhausted(quota)) + ", so requests for more are rejected.",
             "Raise the quota, or delete what is no longer needed.")
         .consequenceOf(CREATORS.stream().flatMap(type -> rejected(type, quota, facts)).toList())
-        .pendingUntil(References.due(quota)));
+        .pendingUntil(References.graceEnd(quota)));
   }
 
   private static <T extends ApiObject> Stream<Ref> rejected(ObjectType<T> type, ResourceQuota quota, Facts facts) {

@@ -33,7 +33,7 @@ import java.util.TreeSet;
  * serves one diagnosis or explanation, on one thread.
  */
 public final class Facts {
-  private static final String CERTIFICATE = "tls.crt";
+  private static final String CERTIFICATE_KEY = "tls.crt";
   private static final List<ObjectType<?>> CONTROLLERS = List.of(ReplicaSet.TYPE, Deployment.TYPE, StatefulSet.TYPE,
       DaemonSet.TYPE, Job.TYPE, CronJob.TYPE, ReplicationController.TYPE);
   /** Limits the owner chain, because owner references may form a cycle. */
@@ -41,8 +41,8 @@ public final class Facts {
 
   private final Source source;
   private final Instant now;
-  private final Map<Source.Attempt, Boolean> decisions = new HashMap<>();
-  private final Map<Source.Attempt, EntryIndex> lists = new HashMap<>();
+  private final Map<Source.ReadRequest, Boolean> decisions = new HashMap<>();
+  private final Map<Source.ReadRequest, EntryIndex> lists = new HashMap<>();
   private final Map<String, Map<String, List<Entry>>> podsByNamespaceAndClaim = new HashMap<>();
   private final Set<String> unchecked = new TreeSet<>();
 
@@ -57,13 +57,13 @@ public final class Facts {
 
   /** Empty if the object is absent, or if the user may not read it. */
   public <T extends ApiObject> Optional<T> find(ObjectType<T> type, String namespace, String name) {
-    return noted(type, mayRead(type, namespace, name))
+    return recordIfDenied(type, mayRead(type, namespace, name))
         ? source.entry(type, namespace, name).map(entry -> view(type, entry)) : Optional.empty();
   }
 
   /** Whether the user may read the object, and it is absent. Parses nothing. */
   public boolean isMissing(ObjectType<?> type, String namespace, String name) {
-    return noted(type, mayRead(type, namespace, name)) && source.entry(type, namespace, name).isEmpty();
+    return recordIfDenied(type, mayRead(type, namespace, name)) && source.entry(type, namespace, name).isEmpty();
   }
 
   /** Empty if the user may not list them. */
@@ -88,7 +88,7 @@ public final class Facts {
   }
 
   /** The pods that name a claim, including those that have ended. None if the user may not list pods. */
-  public List<Pod> users(ApiObject claim) {
+  public List<Pod> podsUsing(ApiObject claim) {
     return views(Pod.TYPE, podsByNamespaceAndClaim.computeIfAbsent(claim.namespace(), this::podsByClaim)
         .getOrDefault(claim.name(), List.of()));
   }
@@ -147,7 +147,7 @@ public final class Facts {
   }
 
   /** The permissions that the reads so far have used. */
-  public List<Source.Attempt> granted() {
+  public List<Source.ReadRequest> granted() {
     return decisions.keySet().stream().filter(attempt -> decisions.getOrDefault(attempt, false)).toList();
   }
 
@@ -168,15 +168,16 @@ public final class Facts {
     var secret = Secret.of(entry.tree());
     secret.editMetadata().removeAnnotations().removeManagedFields(); // kubectl apply copies the values there
     var data = secret.editData();
-    data.keySet().stream().filter(key -> !key.equals(CERTIFICATE)).toList().forEach(key -> data.put(key, new byte[0]));
+    data.keySet().stream().filter(key -> !key.equals(CERTIFICATE_KEY)).toList()
+        .forEach(key -> data.put(key, new byte[0]));
     return type.view(secret.json());
   }
 
   private boolean allows(ObjectType<?> type, String namespace, String name) {
-    return decisions.computeIfAbsent(new Source.Attempt(type, namespace, name), source::allows);
+    return decisions.computeIfAbsent(new Source.ReadRequest(type, namespace, name), source::allows);
   }
 
-  private boolean noted(ObjectType<?> type, boolean allowed) {
+  private boolean recordIfDenied(ObjectType<?> type, boolean allowed) {
     if (!allowed) {
       unchecked.add(type.plural());
     }
@@ -184,8 +185,8 @@ public final class Facts {
   }
 
   private Optional<EntryIndex> index(ObjectType<?> type, String namespace) {
-    return !noted(type, mayList(type, namespace)) ? Optional.empty() : Optional.of(lists.computeIfAbsent(
-        new Source.Attempt(type, namespace, ""), _ -> new EntryIndex(source.entries(type, namespace))));
+    return !recordIfDenied(type, mayList(type, namespace)) ? Optional.empty() : Optional.of(lists.computeIfAbsent(
+        new Source.ReadRequest(type, namespace, ""), _ -> new EntryIndex(source.entries(type, namespace))));
   }
 
   private static <T extends ApiObject> List<T> views(ObjectType<T> type, List<Entry> entries) {

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * @param roots the objects whose own findings explain this one
  */
 public record Finding(
-    Problem problem, Ref object, Timing timing, Look look, List<Ref> related, List<Ref> suspects, List<Ref> roots) {
+    Problem problem, Ref object, Timing timing, ConsoleTab look, List<Ref> related, List<Ref> suspects,
+    List<Ref> roots) {
   /** ERROR means that something is broken now. WARNING means that it is likely to break, or may be intended. */
   public enum Severity { ERROR, WARNING }
 
@@ -33,8 +34,8 @@ public record Finding(
   }
 
   private static Finding of(Problem problem, Ref object) {
-    return new Finding(problem, object, new Timing(Optional.empty(), Instant.MIN), Look.summary(object), List.of(),
-        List.of(object), List.of());
+    return new Finding(problem, object, new Timing(Optional.empty(), Instant.MIN), ConsoleTab.summary(object),
+        List.of(), List.of(object), List.of());
   }
 
   /** Sets when the problem began. Later changes are never blamed for it, so do not guess a time. */
@@ -54,8 +55,8 @@ public record Finding(
         suspects, roots);
   }
 
-  public Finding lookAt(Look place) {
-    return new Finding(problem, object, timing, place, related, suspects, roots);
+  public Finding lookAt(ConsoleTab tab) {
+    return new Finding(problem, object, timing, tab, related, suspects, roots);
   }
 
   public Finding relatedTo(Ref other) {

@@ -35,8 +35,8 @@ final class Findings {
     boolean pending = finding.isPending(now);
     var key = new Key(finding.object(), finding.code(), finding.problem().variant(), finding.severity(), pending);
     // Half of the groups are reserved for errors, so that a large rollout cannot crowd them out.
-    int room = pending || finding.severity() == Finding.Severity.WARNING ? GROUPS_MAX / 2 : GROUPS_MAX;
-    if (groups.size() < room || groups.containsKey(key)) {
+    int limit = pending || finding.severity() == Finding.Severity.WARNING ? GROUPS_MAX / 2 : GROUPS_MAX;
+    if (groups.size() < limit || groups.containsKey(key)) {
       groups.computeIfAbsent(key, _ -> new FindingGroup(finding, pending)).add(finding, owners);
     } else {
       overflowed = true;
@@ -44,7 +44,7 @@ final class Findings {
   }
 
   /** Builds the result. Must be called only once, because it changes the groups. */
-  Diagnosis conclude(Scope scope, List<String> unchecked, List<String> failed) {
+  Diagnosis toDiagnosis(Scope scope, List<String> unchecked, List<String> failed) {
     var bySite = new HashMap<Ref, List<FindingGroup>>();
     groups.values().stream().filter(group -> !group.isPending()).forEach(group ->
         group.sites().forEach(site -> bySite.computeIfAbsent(site, _ -> new ArrayList<>()).add(group)));

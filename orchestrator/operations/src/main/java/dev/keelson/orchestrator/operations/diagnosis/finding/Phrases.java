@@ -8,7 +8,7 @@ public final class Phrases {
   private Phrases() {}
 
   /** Ends a sentence with another component's message, which may be empty. */
-  public static String quoting(String start, String message) {
+  public static String withMessage(String start, String message) {
     var text = message.replace("(combined from similar events): ", "")
         .replaceAll("rpc error: code = \\w+ desc = ", "").replaceAll("\\s+", " ").strip().replaceFirst("[.:]$", "");
     return start + (text.isEmpty() ? "" : ": " + text) + ".";
@@ -21,7 +21,7 @@ public final class Phrases {
   }
 
   /** Says where to change the spec of an owner's pods. Pods and Jobs are mostly immutable, so they are replaced. */
-  public static String where(Ref owner) {
+  public static String whereToEdit(Ref owner) {
     if (owner.is(Pod.TYPE)) {
       return "by editing and replacing the pod";
     }

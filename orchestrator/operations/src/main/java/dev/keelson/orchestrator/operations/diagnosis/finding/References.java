@@ -14,17 +14,17 @@ public final class References {
 
   private References() {}
 
-  public static Instant created(ApiObject object) {
+  public static Instant creationTime(ApiObject object) {
     return object.metadata().creationTimestamp().orElse(Instant.EPOCH);
   }
 
   /** The time by which the objects that this one refers to should exist. */
-  public static Instant due(ApiObject object) {
-    return created(object).plus(GRACE);
+  public static Instant graceEnd(ApiObject object) {
+    return creationTime(object).plus(GRACE);
   }
 
   /** Returns " (did you mean NAME?)" if an object has a similar name, or else an empty string. */
-  public static String hint(Facts facts, ObjectType<?> type, Ref missing) {
+  public static String didYouMean(Facts facts, ObjectType<?> type, Ref missing) {
     return !facts.mayList(type, missing.namespace()) ? "" : facts.labels(type, missing.namespace())
         .flatMap(all -> Spelling.nearest(missing.name(), all.keySet()))
         .map(name -> " (did you mean " + name + "?)").orElse("");

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** All objects of the cluster, and one user's permissions. An empty namespace means all, or cluster scope. */
 public interface Source {
-  boolean allows(Attempt attempt);
+  boolean allows(ReadRequest attempt);
 
   boolean isNamespaced(ObjectType<?> type);
 
@@ -20,5 +20,5 @@ public interface Source {
   Optional<Outage> outage(Ref configuration, String webhook);
 
   /** A get or, if the name is empty, a list. */
-  record Attempt(ObjectType<?> type, String namespace, String name) {}
+  record ReadRequest(ObjectType<?> type, String namespace, String name) {}
 }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /** Checks the first steps of a packet's path: the Service's name, addresses and ports. */
 final class AddressSteps {
-  private static final String OTHER_PROXY = "service.kubernetes.io/service-proxy-name";
+  private static final String PROXY_NAME_LABEL = "service.kubernetes.io/service-proxy-name";
 
   private AddressSteps() {}
 
@@ -22,9 +22,9 @@ final class AddressSteps {
     if (facts.spec().type() == ServiceType.EXTERNAL_NAME) {
       return Optional.of(alias(facts));
     }
-    return Optional.of(facts).filter(_ -> facts.service().label(OTHER_PROXY).equals("node-dns"))
+    return Optional.of(facts).filter(_ -> facts.service().label(PROXY_NAME_LABEL).equals("node-dns"))
         .map(_ -> Step.of("Service", State.FINE,
-            "Each node's agent responds to DNS queries at " + texts(facts.spec().clusterIPs())));
+            "Each node's agent responds to DNS queries at " + commaSeparated(facts.spec().clusterIPs())));
   }
 
   private static Step alias(ServiceFacts facts) {
@@ -51,7 +51,7 @@ final class AddressSteps {
               ? "Give the servers a --load-balancer-pool with a free address, or use the type NodePort."
               : "Run the controller for the loadBalancerClass " + type + ", or recreate the Service without it.");
     }
-    var ranges = texts(facts.spec().loadBalancerSourceRanges());
+    var ranges = commaSeparated(facts.spec().loadBalancerSourceRanges());
     return Step.of(title, State.FINE, "External clients connect to " + addresses)
         .with(ranges.isEmpty() ? List.of() : List.of(item("Only clients in " + ranges + " are accepted.")));
   }
@@ -70,12 +70,12 @@ final class AddressSteps {
               .remedy("Connect to port " + port.targetPort() + ", or make both ports the same.", facts.target()))
           .orElse(step).with(ports);
     }
-    if (!network.serviceProxy() || facts.service().metadata().labels().containsKey(OTHER_PROXY)) {
-      var cause = network.serviceProxy() ? "the label " + OTHER_PROXY : "--disable-kube-proxy";
+    if (!network.serviceProxy() || facts.service().metadata().labels().containsKey(PROXY_NAME_LABEL)) {
+      var cause = network.serviceProxy() ? "the label " + PROXY_NAME_LABEL : "--disable-kube-proxy";
       return Step.of(title, State.UNKNOWN, "Not checked: with " + cause + ", another proxy has to forward "
-          + texts(facts.spec().clusterIPs())).with(ports);
+          + commaSeparated(facts.spec().clusterIPs())).with(ports);
     }
-    return Step.of(title, State.FINE, dnsName(facts) + " resolves to " + texts(facts.spec().clusterIPs()))
+    return Step.of(title, State.FINE, dnsName(facts) + " resolves to " + commaSeparated(facts.spec().clusterIPs()))
         .with(ports);
   }
 
@@ -83,7 +83,7 @@ final class AddressSteps {
     return facts.service().name() + "." + facts.namespace().name() + ".svc";
   }
 
-  private static String texts(List<String> items) {
+  private static String commaSeparated(List<String> items) {
     return String.join(", ", items);
   }
 }

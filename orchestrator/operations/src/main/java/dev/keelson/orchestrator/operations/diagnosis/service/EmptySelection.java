@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.operations.diagnosis.service;
 
+import dev.keelson.orchestrator.operations.diagnosis.finding.ConsoleTab;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
-import dev.keelson.orchestrator.operations.diagnosis.finding.Look;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.selector.LabelSelector;
@@ -35,12 +35,12 @@ record EmptySelection(Service service, Facts facts) {
     var self = Ref.of(Service.TYPE, service);
     var pods = facts.labels(Pod.TYPE, service.namespace()).orElse(Map.of());
     var miss = NearMiss.among(service.spec().selector(), pods).stream().findFirst().filter(NearMiss::likely);
-    var meant = miss.map(each -> Ref.of(Pod.TYPE, service.namespace(), each.pod())).stream().toList();
+    var intended = miss.map(each -> Ref.of(Pod.TYPE, service.namespace(), each.pod())).stream().toList();
     return Optional.of(Finding.error("ServiceWithoutPods", self, "No pod matches the selector " + selector()
                 + miss.map(each -> "; pod " + each.pod() + " " + each.difference()).orElse("") + ".",
             "Correct the selector, or start pods with these labels.")
-        .lookAt(Look.why(self)).relatedTo(meant).suspecting(meant).suspecting(deleted())
-        .suspecting(ServiceChecks.deployments(service, facts)).pendingUntil(References.due(service)));
+        .lookAt(ConsoleTab.why(self)).relatedTo(intended).suspecting(intended).suspecting(deletedWorkloads())
+        .suspecting(ServiceChecks.deployments(service, facts)).pendingUntil(References.graceEnd(service)));
   }
 
   private LabelSelector selector() {
@@ -75,7 +75,7 @@ record EmptySelection(Service service, Facts facts) {
   }
 
   /** Guesses the names of a deleted workload. Wrong guesses are harmless, because they have no history. */
-  private List<Ref> deleted() {
+  private List<Ref> deletedWorkloads() {
     return Stream.concat(Stream.of(service.name()), service.spec().selector().values().stream())
         .flatMap(name -> Stream.<ObjectType<?>>of(Deployment.TYPE, StatefulSet.TYPE, DaemonSet.TYPE, Pod.TYPE)
             .filter(type -> !name.isEmpty() && facts.isMissing(type, service.namespace(), name))

@@ -47,7 +47,7 @@ final class EndpointSteps {
     }
     var selector = LabelSelector.ofLabels(facts.spec().selector());
     return facts.pods().get().stream()
-        .filter(pod -> !PodPhases.isEnded(pod) && selector.matches(pod.metadata().labels())).findFirst()
+        .filter(pod -> !PodPhases.isTerminal(pod) && selector.matches(pod.metadata().labels())).findFirst()
         .map(pod -> broken.remedy("A pod becomes an endpoint when it has an address. Check why the pods have not"
             + " started; if they run, check that the controllers do.", Step.target("Pod", pod)))
         .orElseGet(() -> Step.of(title, State.SKIPPED, "No pods, so no endpoints"));

@@ -27,27 +27,27 @@ record IngressFindings(Ingress ingress, Facts facts) {
 
   static List<Finding> of(Ingress ingress, Facts facts) {
     var check = new IngressFindings(ingress, facts);
-    return Stream.of(check.backends(), check.secrets(), check.ingressClass()).flatMap(Function.identity())
-        .map(finding -> finding.pendingUntil(References.due(ingress))).toList();
+    return Stream.of(check.checkBackends(), check.checkSecrets(), check.checkClass()).flatMap(Function.identity())
+        .map(finding -> finding.pendingUntil(References.graceEnd(ingress))).toList();
   }
 
   private Ref self() {
     return Ref.of(Ingress.TYPE, ingress);
   }
 
-  private Stream<Finding> backends() {
-    var ofRules = ingress.spec().rules().stream().flatMap(rule -> rule.http().paths().stream())
+  private Stream<Finding> checkBackends() {
+    var ruleBackends = ingress.spec().rules().stream().flatMap(rule -> rule.http().paths().stream())
         .map(HTTPIngressPath::backend);
-    return Stream.concat(Stream.of(ingress.spec().defaultBackend()), ofRules).map(IngressBackend::service)
-        .filter(backend -> backend.isPresent() && !backend.port().name().equals(ACTION)).flatMap(this::backend);
+    return Stream.concat(Stream.of(ingress.spec().defaultBackend()), ruleBackends).map(IngressBackend::service)
+        .filter(backend -> backend.isPresent() && !backend.port().name().equals(ACTION)).flatMap(this::checkBackend);
   }
 
-  private Stream<Finding> backend(IngressServiceBackend backend) {
-    return facts.find(Service.TYPE, ingress.namespace(), backend.name()).map(found -> port(found, backend.port()))
-        .orElseGet(() -> missing("MissingBackend", Service.TYPE, ingress.namespace(), backend.name(), "backend"));
+  private Stream<Finding> checkBackend(IngressServiceBackend backend) {
+    return facts.find(Service.TYPE, ingress.namespace(), backend.name()).map(found -> checkPort(found, backend.port()))
+        .orElseGet(() -> ifMissing("MissingBackend", Service.TYPE, ingress.namespace(), backend.name(), "backend"));
   }
 
-  private Stream<Finding> port(Service service, ServiceBackendPort wanted) {
+  private Stream<Finding> checkPort(Service service, ServiceBackendPort wanted) {
     var ports = service.spec().ports().stream().map(Port::of).toList();
     boolean named = !wanted.name().isEmpty();
     if (service.spec().type() == ServiceType.EXTERNAL_NAME || ports.stream()
@@ -62,16 +62,16 @@ record IngressFindings(Ingress ingress, Facts facts) {
         .variant(cause).relatedTo(target).suspecting(target));
   }
 
-  private Stream<Finding> secrets() {
+  private Stream<Finding> checkSecrets() {
     return ingress.spec().tls().stream().map(IngressTLS::secretName).filter(name -> !name.isEmpty())
-        .flatMap(name -> missing("MissingTLSSecret", Secret.TYPE, ingress.namespace(), name, "TLS secretName"));
+        .flatMap(name -> ifMissing("MissingTLSSecret", Secret.TYPE, ingress.namespace(), name, "TLS secretName"));
   }
 
   /** Controllers may serve an Ingress without any IngressClass; an address shows that one does. */
-  private Stream<Finding> ingressClass() {
+  private Stream<Finding> checkClass() {
     var name = ingress.spec().ingressClassName().orElse("");
     if (!name.isEmpty()) {
-      return missing("MissingIngressClass", IngressClass.TYPE, "", name, "ingressClassName");
+      return ifMissing("MissingIngressClass", IngressClass.TYPE, "", name, "ingressClassName");
     }
     if (!ingress.status().loadBalancer().ingress().isEmpty()
         || !ingress.annotation("kubernetes.io/ingress.class").isEmpty()) {
@@ -82,13 +82,13 @@ record IngressFindings(Ingress ingress, Facts facts) {
         "Install an ingress controller, for example with \"keelson addons enable ingress\"."));
   }
 
-  private Stream<Finding> missing(String code, ObjectType<?> type, String namespace, String name, String field) {
+  private Stream<Finding> ifMissing(String code, ObjectType<?> type, String namespace, String name, String field) {
     if (!facts.isMissing(type, namespace, name)) {
       return Stream.empty();
     }
     var target = Ref.of(type, namespace, name);
     return Stream.of(Finding.error(code, self(), "The " + target + " does not exist.",
-            "Create it, or correct the " + field + " of the Ingress" + References.hint(facts, type, target) + ".")
+            "Create it, or correct the " + field + " of the Ingress" + References.didYouMean(facts, type, target) + ".")
         .variant(name).relatedTo(target).suspecting(target));
   }
 }

@@ -49,7 +49,7 @@ final class PolicySteps {
   /** Returns up to one more than the limit, so that the caller can detect truncation. */
   private static List<Destination> destinations(ServiceFacts facts, List<Endpoint> usable) {
     var byAddress = new HashMap<String, Pod>();
-    facts.pods().orElse(List.of()).stream().filter(pod -> !PodPhases.isEnded(pod))
+    facts.pods().orElse(List.of()).stream().filter(pod -> !PodPhases.isTerminal(pod))
         .forEach(pod -> addresses(pod).forEach(address -> byAddress.put(address, pod)));
     var onlyNode = facts.source().filter(_ -> EndpointSteps.isInternalLocal(facts)).map(PolicySteps::node);
     return usable.stream().filter(endpoint -> onlyNode.map(endpoint.node()::equals).orElse(true)).flatMap(endpoint -> {
@@ -75,7 +75,7 @@ final class PolicySteps {
     var source = facts.source().get();
     var isV6 = IpSyntax.isV6(destinations.getFirst().server().address());
     var address = addresses(source.pod()).filter(each -> IpSyntax.isV6(each) == isV6).findFirst()
-        .filter(_ -> !PodPhases.isEnded(source.pod()));
+        .filter(_ -> !PodPhases.isTerminal(source.pod()));
     if (address.isEmpty()) {
       return List.of(Step.of(EGRESS, State.BROKEN, "The client " + source.pod().name() + " has no IPv"
           + (isV6 ? 6 : 4) + " address").remedy("Choose a running pod.", Step.target("Pod", source.pod())));
@@ -104,7 +104,7 @@ final class PolicySteps {
         .filter(each -> each.ingress().rulesFor(each.server(), each.port()).findAny().isEmpty()).toList();
     if (!closed.isEmpty()) {
       return blocked(INGRESS, "all clients", closed, destinations).with(policies).remedy("Add an ingress rule that"
-          + " allows port " + number(closed.getFirst()) + ".", first(closed.getFirst().ingress()));
+          + " allows port " + portText(closed.getFirst()) + ".", firstPolicy(closed.getFirst().ingress()));
     }
     var peers = isolated.stream().map(each -> each.ingress().rulesFor(each.server(), each.port()).toList())
         .filter(rules -> rules.stream().noneMatch(rule -> rule.peers().isEmpty())).flatMap(List::stream).distinct()
@@ -135,28 +135,28 @@ final class PolicySteps {
     }
     var example = denied.getFirst();
     return blocked(title, "this client", denied, destinations).with(policies).remedy("Add an " + (isEgress
-        ? "egress rule that allows port " + number(example) + " of the endpoints."
-        : "ingress rule that allows this client on port " + number(example) + ".")
-        + " Policies see the target port, not the Service's port.", first(isEgress ? egress : example.ingress()));
+        ? "egress rule that allows port " + portText(example) + " of the endpoints."
+        : "ingress rule that allows this client on port " + portText(example) + ".")
+        + " Policies see the target port, not the Service's port.", firstPolicy(isEgress ? egress : example.ingress()));
   }
 
   /** The path is broken if a port is closed on all of its endpoints. */
   private static Step blocked(String title, String who, List<Destination> denied, List<Destination> all) {
     var summary = (title.equals(EGRESS) ? "Egress" : "Ingress") + " NetworkPolicies block " + who + " on port ";
-    return denied.stream().filter(each -> onPort(denied, each) == onPort(all, each)).findFirst()
-        .map(closed -> Step.of(title, State.BROKEN, summary + number(closed)))
-        .orElseGet(() -> Step.of(title, State.WARNING, summary + number(denied.getFirst()) + " of some endpoints"));
+    return denied.stream().filter(each -> countOnPort(denied, each) == countOnPort(all, each)).findFirst()
+        .map(closed -> Step.of(title, State.BROKEN, summary + portText(closed)))
+        .orElseGet(() -> Step.of(title, State.WARNING, summary + portText(denied.getFirst()) + " of some endpoints"));
   }
 
-  private static long onPort(List<Destination> destinations, Destination example) {
+  private static long countOnPort(List<Destination> destinations, Destination example) {
     return destinations.stream().filter(each -> each.port().name().equals(example.port().name())).count();
   }
 
-  private static String number(Destination destination) {
+  private static String portText(Destination destination) {
     return destination.port().number() + "/" + destination.port().protocol();
   }
 
-  private static Target first(Isolation isolation) {
+  private static Target firstPolicy(Isolation isolation) {
     return Step.target("NetworkPolicy", isolation.policies().getFirst());
   }
 

@@ -36,7 +36,7 @@ final class SelectorSteps {
       return List.of(Step.forbidden(SELECTOR, "pods", facts.namespace().name()));
     }
     var selector = LabelSelector.ofLabels(facts.spec().selector());
-    var live = facts.pods().get().stream().filter(pod -> !PodPhases.isEnded(pod)).toList();
+    var live = facts.pods().get().stream().filter(pod -> !PodPhases.isTerminal(pod)).toList();
     var matching = live.stream().filter(pod -> selector.matches(pod.metadata().labels())).toList();
     // If a selector with one label matches some pods, the other pods simply belong to other applications.
     var misses = matching.isEmpty() || selector.requirements().size() > 1 ? nearMisses(facts, live) : List.<Item>of();
@@ -45,12 +45,12 @@ final class SelectorSteps {
           .remedy("Correct the selector, or start pods with these labels in " + facts.namespace().name() + ".",
               facts.target()), Step.of(PORTS, State.SKIPPED, "No pods to check"));
     }
-    var items = matching.stream().limit(MATCHES_SHOWN_MAX).map(pod -> item(addresses(pod), target("Pod", pod)));
+    var items = matching.stream().limit(MATCHES_SHOWN_MAX).map(pod -> item(addressText(pod), target("Pod", pod)));
     return List.of(Step.of(SELECTOR, State.FINE, selector + " matches " + count(matching.size(), "pod"))
         .with(Stream.concat(items, misses.stream()).toList()), targetPorts(facts, matching));
   }
 
-  private static String addresses(Pod pod) {
+  private static String addressText(Pod pod) {
     return "has " + pod.status().podIPs().stream().map(PodIP::ip).findFirst().orElse("no address yet");
   }
 
@@ -80,20 +80,20 @@ final class SelectorSteps {
     var target = port.targetPort();
     var protocol = Port.of(port).protocol();
     var wanted = target + "/" + protocol;
-    long having = declared.stream().filter(ports -> ports.stream().anyMatch(each -> each.isTargetOf(port))).count();
-    if (having == declared.size()) {
+    long declaring = declared.stream().filter(ports -> ports.stream().anyMatch(each -> each.isTargetOf(port))).count();
+    if (declaring == declared.size()) {
       return Step.of(PORTS, State.FINE, "The pods declare port " + wanted);
     }
     var others = declared.stream().flatMap(List::stream).distinct().map(Port::toString)
         .collect(Collectors.joining(", "));
     if (target.isText()) {
-      return Step.of(PORTS, having == 0 ? State.BROKEN : State.WARNING, (having == 0 ? "No pod has"
-          : "Only " + having + " of " + declared.size() + " pods have") + " a port named " + wanted)
+      return Step.of(PORTS, declaring == 0 ? State.BROKEN : State.WARNING, (declaring == 0 ? "No pod has"
+          : "Only " + declaring + " of " + declared.size() + " pods have") + " a port named " + wanted)
           .remedy("Give a container port this name, or change the targetPort"
               + (others.isEmpty() ? " to a number." : " to one of " + others + "."), facts.target());
     }
     // Declaring a port is optional, so only other declared ports are a sign of a mistake.
-    return others.isEmpty() || having > 0
+    return others.isEmpty() || declaring > 0
         ? Step.of(PORTS, State.FINE, "The pods must listen on port " + wanted + ", which not all of them declare")
         : Step.of(PORTS, State.WARNING, "The target port is " + wanted + ", but the pods declare " + others)
             .remedy("Set the targetPort to the port that the pods listen on.", facts.target());

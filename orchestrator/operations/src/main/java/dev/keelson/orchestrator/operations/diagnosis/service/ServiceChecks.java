@@ -1,9 +1,9 @@
 package dev.keelson.orchestrator.operations.diagnosis.service;
 
 import dev.keelson.orchestrator.operations.diagnosis.finding.Check;
+import dev.keelson.orchestrator.operations.diagnosis.finding.ConsoleTab;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
-import dev.keelson.orchestrator.operations.diagnosis.finding.Look;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.operations.diagnosis.finding.References;
 import dev.keelson.orchestrator.operations.diagnosis.service.Step.State;
@@ -34,9 +34,9 @@ public final class ServiceChecks {
 
   public static List<Check<?>> all() {
     return List.of(
-        new Check<>(Service.TYPE, ServiceChecks::needsPods, ServiceChecks::pods),
+        new Check<>(Service.TYPE, ServiceChecks::needsPods, ServiceChecks::checkPods),
         new Check<>(Service.TYPE, service -> !service.isDeleting()
-            && service.spec().type() == ServiceType.LOAD_BALANCER, ServiceChecks::address),
+            && service.spec().type() == ServiceType.LOAD_BALANCER, ServiceChecks::checkLoadBalancer),
         new Check<>(Ingress.TYPE, ingress -> !ingress.isDeleting(), IngressFindings::of));
   }
 
@@ -59,7 +59,7 @@ public final class ServiceChecks {
     return !service.isDeleting() && path.hasSelector() && AddressSteps.withoutEndpoints(path).isEmpty();
   }
 
-  private static List<Finding> pods(Service service, Facts facts) {
+  private static List<Finding> checkPods(Service service, Facts facts) {
     var selected = facts.select(Pod.TYPE, service.namespace(), LabelSelector.ofLabels(service.spec().selector()));
     if (selected.isEmpty()) {
       return List.of();
@@ -68,17 +68,17 @@ public final class ServiceChecks {
     if (live(pods).findAny().isEmpty()) {
       return new EmptySelection(service, facts).finding().stream().toList();
     }
-    var ports = service.spec().ports().stream().flatMap(port -> targetPort(service, port, pods, facts)).toList();
+    var ports = service.spec().ports().stream().flatMap(port -> checkTargetPort(service, port, pods, facts)).toList();
     return ports.isEmpty() && lacksReadyEndpoints(service, facts)
         ? List.of(unready(service, live(pods).limit(PODS_MAX).toList(), facts)) : ports;
   }
 
   private static Stream<Pod> live(List<Pod> pods) {
-    return pods.stream().filter(pod -> !PodPhases.isEnded(pod) && !pod.isDeleting());
+    return pods.stream().filter(pod -> !PodPhases.isTerminal(pod) && !pod.isDeleting());
   }
 
   /** One pod with the port is enough, because a rollout may be adding it. */
-  private static Stream<Finding> targetPort(Service service, ServicePort port, List<Pod> pods, Facts facts) {
+  private static Stream<Finding> checkTargetPort(Service service, ServicePort port, List<Pod> pods, Facts facts) {
     var path = ServiceFacts.of(service);
     boolean named = port.targetPort().isText();
     // Declaring a port is optional, and the clients of a headless Service choose the number themselves.
@@ -86,14 +86,14 @@ public final class ServiceChecks {
         (!named && declared.isEmpty()) || declared.stream().anyMatch(each -> each.isTargetOf(port)))) {
       return Stream.empty();
     }
-    var some = live(pods).limit(PODS_MAX).toList();
-    var step = SelectorSteps.targetPort(path, port, some.stream().map(Port::declared).toList());
+    var sample = live(pods).limit(PODS_MAX).toList();
+    var step = SelectorSteps.targetPort(path, port, sample.stream().map(Port::declared).toList());
     var self = Ref.of(Service.TYPE, service);
     var remedy = step.remedies().getFirst().text();
     var finding = step.state() == State.BROKEN ? Finding.error("WrongTargetPort", self, step.summary() + ".", remedy)
         : Finding.warning("WrongTargetPort", self, step.summary() + ".", remedy);
-    return Stream.of(finding.variant(port.name()).lookAt(Look.why(self)).suspecting(owners(some, facts))
-        .pendingUntil(References.due(service)));
+    return Stream.of(finding.variant(port.name()).lookAt(ConsoleTab.why(self)).suspecting(owners(sample, facts))
+        .pendingUntil(References.graceEnd(service)));
   }
 
   private static Finding unready(Service service, List<Pod> pods, Facts facts) {
@@ -101,11 +101,11 @@ public final class ServiceChecks {
     var refs = pods.stream().map(pod -> Ref.of(Pod.TYPE, pod)).toList();
     var owners = owners(pods, facts);
     var changed = pods.stream().map(pod -> pod.status().condition("Ready").flatMap(AnyCondition::lastTransitionTime)
-        .orElseGet(() -> References.created(pod)));
-    var latest = Stream.concat(changed, Stream.of(References.created(service))).max(Comparator.naturalOrder());
+        .orElseGet(() -> References.creationTime(pod)));
+    var latest = Stream.concat(changed, Stream.of(References.creationTime(service))).max(Comparator.naturalOrder());
     return Finding.warning("NoReadyEndpoints", self, "Pods match the selector, but none of them is a ready endpoint.",
             "Check why the pods are not ready, starting with " + pods.getFirst().name() + ".")
-        .lookAt(Look.why(self)).relatedTo(refs).suspecting(owners).consequenceOf(refs).consequenceOf(owners)
+        .lookAt(ConsoleTab.why(self)).relatedTo(refs).suspecting(owners).consequenceOf(refs).consequenceOf(owners)
         .pendingUntil(latest.orElseThrow().plus(READY_GRACE));
   }
 
@@ -113,7 +113,7 @@ public final class ServiceChecks {
     return pods.stream().map(pod -> facts.topOwner(Pod.TYPE, pod)).toList();
   }
 
-  private static List<Finding> address(Service service, Facts facts) {
+  private static List<Finding> checkLoadBalancer(Service service, Facts facts) {
     var step = AddressSteps.loadBalancer(ServiceFacts.of(service));
     if (step.state() != State.BROKEN) {
       return List.of();
@@ -126,6 +126,6 @@ public final class ServiceChecks {
     return List.of(Finding.warning("LoadBalancerPending", self,
             step.summary() + (poolIsFull ? ", because the pool has no free one that fits." : "."),
             step.remedies().getFirst().text())
-        .lookAt(Look.why(self)).pendingUntil(References.created(service).plus(ADDRESS_GRACE)));
+        .lookAt(ConsoleTab.why(self)).pendingUntil(References.creationTime(service).plus(ADDRESS_GRACE)));
   }
 }

@@ -38,13 +38,13 @@ public record ServiceFacts(Service service, Optional<List<Pod>> pods, Optional<L
 
   /** {@code client} has the user's permissions. */
   public static ServiceFacts read(ApiClient client, Service service, Optional<Pod> source) {
-    var home = namespace(client, service.namespace());
-    var slices = new Selection(home.name(), "kubernetes.io/service-name=" + service.name(), "");
+    var own = namespace(client, service.namespace());
+    var slices = new Selection(own.name(), "kubernetes.io/service-name=" + service.name(), "");
     return new ServiceFacts(service,
-        ifAllowed(() -> client.list(Pod.TYPE, Selection.of(home.name()), ServiceFacts::trim)),
-        ifAllowed(() -> client.list(EndpointSlice.TYPE, slices)), home,
+        ifAllowed(() -> client.list(Pod.TYPE, Selection.of(own.name()), ServiceFacts::trim)),
+        ifAllowed(() -> client.list(EndpointSlice.TYPE, slices)), own,
         source.map(pod -> new Source(pod,
-            pod.namespace().equals(home.name()) ? home : namespace(client, pod.namespace()))));
+            pod.namespace().equals(own.name()) ? own : namespace(client, pod.namespace()))));
   }
 
   /** Returns facts for the steps that need only the Service. */

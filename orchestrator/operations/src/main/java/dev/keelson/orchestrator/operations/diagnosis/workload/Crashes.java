@@ -25,7 +25,8 @@ final class Crashes {
         || wasInterrupted(container)) {
       return Optional.empty();
     }
-    return definite(container).or(() -> isLooping(container) ? Optional.of(looping(container)) : single(container));
+    return knownCause(container).or(() -> isLooping(container) ? Optional.of(crashLoop(container))
+        : singleExit(container));
   }
 
   /** Whether a reboot (which leaves the reason unknown), an image change or a resize stopped the container. */
@@ -36,38 +37,38 @@ final class Crashes {
   }
 
   private static boolean isDuringLastRun(Event event, ExaminedContainer container) {
-    return Moments.lastSeen(event).isAfter(container.exitedAt().minus(container.lastRun()));
+    return Timestamps.lastSeen(event).isAfter(container.exitedAt().minus(container.lastRunTime()));
   }
 
   static boolean isShortLived(ExaminedContainer container) {
-    return container.lastRun().compareTo(STABLE_RUN) < 0;
+    return container.lastRunTime().compareTo(STABLE_RUN) < 0;
   }
 
   /** A crashing container may be ready between exits, so it counts as recovered only after outlasting its last run. */
   static boolean hasRecovered(ExaminedContainer container) {
-    var proven = container.startedAt().plus(container.lastRun().multipliedBy(2)).plus(Grace.RETRY);
-    return container.isRunning() && (!isShortLived(container) || container.in().facts().now().isAfter(proven));
+    var stableAt = container.startedAt().plus(container.lastRunTime().multipliedBy(2)).plus(Grace.RETRY);
+    return container.isRunning() && (!isShortLived(container) || container.in().facts().now().isAfter(stableAt));
   }
 
   /** Diagnoses the exit of a container that is not restarted. */
   static Finding ofFinalExit(ExaminedContainer container) {
-    return definite(container).orElseGet(() -> failed(container));
+    return knownCause(container).orElseGet(() -> failed(container));
   }
 
   /** Warns of a recent OOM kill, because a slow leak kills a container too rarely to count as a crash loop. */
   static Optional<Finding> recentOutOfMemory(ExaminedContainer container) {
     var pod = container.in();
     return Optional.of(container).filter(each -> each.isRunning() && each.lastExit().reason().equals(OOM)
-            && pod.facts().now().isBefore(each.exitedAt().plus(Grace.AFTERMATH)))
+            && pod.facts().now().isBefore(each.exitedAt().plus(Grace.AFTER_RECOVERY)))
         .map(Crashes::outOfMemory).map(kill -> pod.warning(kill.code(), kill.cause(), kill.remedy())
             .since(container.exitedAt()).lookAt(kill.look()).variant(container.spec().name()));
   }
 
-  private static Optional<Finding> definite(ExaminedContainer container) {
+  private static Optional<Finding> knownCause(ExaminedContainer container) {
     return switch (container.lastExit().reason()) {
       case OOM -> Optional.of(outOfMemory(container));
       case "StartError", "ContainerCannotRun" -> Optional.of(cannotStart(container, container.lastExit().message()));
-      default -> Probes.kill(container).or(() -> failedHook(container));
+      default -> Probes.killedByProbe(container).or(() -> failedHook(container));
     };
   }
 
@@ -91,7 +92,7 @@ final class Crashes {
           + ".", "Correct the command or the image");
     }
     return container.in().specError("CannotStart",
-        Phrases.quoting(container.title() + " cannot start", Phrases.after("container process: ", message)),
+        Phrases.withMessage(container.title() + " cannot start", Phrases.after("container process: ", message)),
         "Correct its command, environment, mounts or security context");
   }
 
@@ -116,13 +117,13 @@ final class Crashes {
   }
 
   /** One exit is a problem only if the container stays down. */
-  private static Optional<Finding> single(ExaminedContainer container) {
+  private static Optional<Finding> singleExit(ExaminedContainer container) {
     var grace = container.restartPolicy() == RestartPolicy.NEVER ? Grace.APPLY : Grace.UNEXPLAINED;
     return container.isRunning() ? Optional.empty() : Optional.of(
         failed(container).consequenceOf(container.in().node()).pendingUntil(container.exitedAt().plus(grace)));
   }
 
-  private static Finding looping(ExaminedContainer container) {
+  private static Finding crashLoop(ExaminedContainer container) {
     return container.lastExit().exitCode() != 0 ? exited(container, "CrashLoop", " keeps exiting")
         : container.in().specError("ContainerExits",
             container.title() + " keeps exiting with code 0, and is restarted because it is expected to keep running.",
@@ -135,8 +136,8 @@ final class Crashes {
     // The message may be the end of the log, whose last line is most likely the error.
     var message = exit.message().strip().lines().reduce("", (_, last) -> last);
     var cause = container.title() + verb + " with code " + exit.exitCode() + meaning(exit.exitCode());
-    return pod.error(code, Phrases.quoting(cause, message),
-            "Read its logs; then fix the application, or correct its command or settings " + pod.where() + ".")
+    return pod.error(code, Phrases.withMessage(cause, message),
+            "Read its logs; then fix the application, or correct its command or settings " + pod.whereToEdit() + ".")
         .lookAt(container.logsOfLastExit()).suspecting(pod.configuration());
   }
 

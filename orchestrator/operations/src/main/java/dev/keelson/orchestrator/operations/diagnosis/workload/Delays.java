@@ -20,7 +20,8 @@ final class Delays {
 
   /** The last step of the pod's setup that its node has reported. */
   static Event lastStep(ExaminedPod pod) {
-    return Moments.latest(pod.events("FailedMount", "FailedMapVolume", "FailedAttachVolume", "SuccessfulAttachVolume",
+    return Timestamps.latest(pod.events("FailedMount", "FailedMapVolume", "FailedAttachVolume",
+        "SuccessfulAttachVolume",
         "FailedCreatePodSandBox", "FailedCreatePodContainer", "NetworkNotReady", "FailedAllocateDevices",
         "FailedPrepareDynamicResources", "Pulling", "Pulled")).orElse(Event.ABSENT);
   }
@@ -39,24 +40,24 @@ final class Delays {
     var since = pod.unreadySince();
     return switch (step.reason()) {
       case "FailedAttachVolume" -> pod.error("VolumeNotAttached",
-              Phrases.quoting("A volume cannot be attached to " + node.name(), message),
+              Phrases.withMessage("A volume cannot be attached to " + node.name(), message),
               message.startsWith("Multi-Attach")
                   ? "Stop the pods that use the volume on the other node; if that node is dead, power it off and give"
                       + " it the taint node.kubernetes.io/out-of-service."
                   : "Check that the controller of the volume's CSI driver is running, and read its logs.")
           .pendingUntil(since.plus(Grace.RELEASE)).consequenceOf(pod.claims());
       case "FailedMount", "FailedMapVolume" -> pod.specError("VolumeNotMounted",
-              Phrases.quoting("A volume cannot be mounted", message), "Provide the volume's source, or correct it")
+              Phrases.withMessage("A volume cannot be mounted", message), "Provide the volume's source, or correct it")
           .pendingUntil(since.plus(Grace.RETRY)).consequenceOf(pod.claims());
       case "Pulling" -> pod.warning("ImagePulling",
               node + " is still pulling the image " + Phrases.after("Pulling image ", message) + ".",
               "If this lasts, check the node's connection to the registry.")
-          .pendingUntil(Moments.lastSeen(step).plus(Grace.PULL));
+          .pendingUntil(Timestamps.lastSeen(step).plus(Grace.PULL));
       case "", "Pulled", "SuccessfulAttachVolume" -> pod.error("PodNotStarted",
               node + (pod.containers().isEmpty() ? " has not reported on the pod." : " has not started the pod."),
               "If this lasts, read the pod's events, and check that the node exists and is ready.")
-          .pendingUntil(step.firstTimestamp().orElse(Moments.lastTransition(pod.pod())).plus(Grace.UNEXPLAINED));
-      default -> pod.error("PodSetupFailed", Phrases.quoting(node + " cannot set up the pod", message),
+          .pendingUntil(step.firstTimestamp().orElse(Timestamps.lastTransition(pod.pod())).plus(Grace.UNEXPLAINED));
+      default -> pod.error("PodSetupFailed", Phrases.withMessage(node + " cannot set up the pod", message),
               "Check the node's conditions, container runtime, pod network and device drivers.")
           .relatedTo(node).pendingUntil(since.plus(Grace.RETRY));
     };
@@ -69,8 +70,9 @@ final class Delays {
         .map(gate -> pod.specError("PodNotReady", "The pod waits for its readiness gate " + gate + ".",
             "Check the controller that should set this condition, or remove the gate"))
         .orElseGet(() -> pod.error("PodNotReady",
-            Phrases.quoting("The pod is not ready", status.condition("Ready").map(PodCondition::message).orElse("")),
+            Phrases.withMessage("The pod is not ready", status.condition("Ready").map(PodCondition::message)
+                .orElse("")),
             "Read the pod's events, and check that " + pod.node() + " is ready."))
-        .pendingUntil(Moments.lastTransition(pod.pod()).plus(Grace.UNEXPLAINED));
+        .pendingUntil(Timestamps.lastTransition(pod.pod()).plus(Grace.UNEXPLAINED));
   }
 }

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.operations.diagnosis.workload;
 
-import dev.keelson.orchestrator.operations.diagnosis.finding.Look;
+import dev.keelson.orchestrator.operations.diagnosis.finding.ConsoleTab;
 import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.types.core.v1.ContainerStateTerminated;
@@ -51,21 +51,21 @@ record ExaminedContainer(ExaminedPod in, Container spec, ContainerStatus status)
   }
 
   /** Returns how long the last run took; zero if it failed to start, when runtimes report the epoch as start time. */
-  Duration lastRun() {
+  Duration lastRunTime() {
     return Duration.between(lastExit().startedAt().filter(Instant.EPOCH::isBefore).orElse(exitedAt()), exitedAt());
   }
 
   Optional<Event> latestEvent(String reason, String text) {
-    return Moments.latest(in.events(reason).filter(event -> event.message().contains(text)
+    return Timestamps.latest(in.events(reason).filter(event -> event.message().contains(text)
         && event.involvedObject().fieldPath().endsWith("{" + spec.name() + "}")));
   }
 
-  Look logs() {
-    return Look.logs(in.ref(), spec.name(), false);
+  ConsoleTab logs() {
+    return ConsoleTab.logs(in.ref(), spec.name(), false);
   }
 
   /** Until it runs again, the current logs are those of the run that exited. */
-  Look logsOfLastExit() {
-    return Look.logs(in.ref(), spec.name(), isRunning());
+  ConsoleTab logsOfLastExit() {
+    return ConsoleTab.logs(in.ref(), spec.name(), isRunning());
   }
 }

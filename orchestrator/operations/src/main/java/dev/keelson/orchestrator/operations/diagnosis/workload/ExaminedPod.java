@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.operations.diagnosis.workload;
 
+import dev.keelson.orchestrator.operations.diagnosis.finding.ConsoleTab;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
-import dev.keelson.orchestrator.operations.diagnosis.finding.Look;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.operations.diagnosis.finding.References;
@@ -53,7 +53,7 @@ record ExaminedPod(Pod pod, Ref owner, Facts facts) {
   /** The ConfigMaps and Secrets whose content may break the application. */
   List<Ref> configuration() {
     return Stream.concat(
-        PodReferences.configMaps(pod.spec()).stream().filter(name -> !name.equals(Needs.ROOT_CA))
+        PodReferences.configMaps(pod.spec()).stream().filter(name -> !name.equals(Dependencies.ROOT_CA))
             .map(name -> Ref.of(ConfigMap.TYPE, pod.namespace(), name)),
         PodReferences.secrets(pod.spec()).stream().map(name -> Ref.of(Secret.TYPE, pod.namespace(), name))).toList();
   }
@@ -66,11 +66,11 @@ record ExaminedPod(Pod pod, Ref owner, Facts facts) {
   Instant unreadySince() {
     return pod.status().condition("Ready").flatMap(PodCondition::lastTransitionTime)
         .or(() -> pod.status().condition("PodScheduled").flatMap(PodCondition::lastTransitionTime))
-        .orElseGet(() -> References.created(pod));
+        .orElseGet(() -> References.creationTime(pod));
   }
 
   /** Says where to change the pod's spec, as the end of a remedy. */
-  String where() {
+  String whereToEdit() {
     var controller = References.controller(pod);
     if (owner.is(Pod.TYPE) && controller.isPresent()) {
       return References.isControlledBy(Node.TYPE, pod) ? "in the pod's manifest on " + controller.name()
@@ -78,19 +78,19 @@ record ExaminedPod(Pod pod, Ref owner, Facts facts) {
     }
     // These do not replace a broken pod when their template changes.
     boolean keepsPod = owner.is(StatefulSet.TYPE) || owner.is(ReplicaSet.TYPE) || owner.is(ReplicationController.TYPE);
-    return Phrases.where(owner) + (keepsPod ? " and then delete the pod" : "");
+    return Phrases.whereToEdit(owner) + (keepsPod ? " and then delete the pod" : "");
   }
 
   Finding error(String code, String cause, String remedy) {
-    return Finding.error(code, owner, cause, remedy).since(Onset.of(this)).lookAt(Look.why(ref()));
+    return Finding.error(code, owner, cause, remedy).since(ProblemStart.of(this)).lookAt(ConsoleTab.why(ref()));
   }
 
   Finding warning(String code, String cause, String remedy) {
-    return Finding.warning(code, owner, cause, remedy).since(Onset.of(this)).lookAt(Look.why(ref()));
+    return Finding.warning(code, owner, cause, remedy).since(ProblemStart.of(this)).lookAt(ConsoleTab.why(ref()));
   }
 
   /** An error that a change of the pod's spec fixes; {@code change} is the start of the remedy. */
   Finding specError(String code, String cause, String change) {
-    return error(code, cause, change + " " + where() + ".").lookAt(Look.yaml(owner));
+    return error(code, cause, change + " " + whereToEdit() + ".").lookAt(ConsoleTab.yaml(owner));
   }
 }

@@ -14,7 +14,7 @@ final class Grace {
   static final Duration UNEXPLAINED = Duration.ofMinutes(2);
   static final Duration PULL = Duration.ofMinutes(5);
   /** How long an eviction or OOM kill is reported after the workload has recovered. */
-  static final Duration AFTERMATH = Duration.ofHours(1);
+  static final Duration AFTER_RECOVERY = Duration.ofHours(1);
 
   private Grace() {}
 }

@@ -61,7 +61,7 @@ final class Images {
     }
     // The runtime wraps the cause in several errors, each of which quotes the image or its URL.
     return pod.specError("ImagePullFailed",
-        Phrases.quoting("The image " + image + " cannot be pulled", message.replaceFirst("(?s)^.*\": ", "")),
+        Phrases.withMessage("The image " + image + " cannot be pulled", message.replaceFirst("(?s)^.*\": ", "")),
         "Check that the node can reach the registry, or correct the image's name");
   }
 }

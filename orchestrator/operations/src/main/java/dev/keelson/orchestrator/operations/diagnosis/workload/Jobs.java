@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.operations.diagnosis.workload;
 
+import dev.keelson.orchestrator.operations.diagnosis.finding.ConsoleTab;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
-import dev.keelson.orchestrator.operations.diagnosis.finding.Look;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.operations.diagnosis.finding.References;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Finds Jobs and CronJobs that fail or cannot create pods. */
 final class Jobs {
   /** Longer than the longest delay between two attempts of a Job. */
-  private static final Duration NEXT_ATTEMPT = Duration.ofMinutes(11);
+  private static final Duration RETRY_DELAY_MAX = Duration.ofMinutes(11);
 
   private Jobs() {}
 
@@ -54,9 +54,10 @@ final class Jobs {
       return List.of(refusal.get().finding(ref, template, facts));
     }
     // A run that cannot start stays active, and reports the missing object as an error.
-    return Needs.lacking(Needs.toCreate(cronJob.namespace(), template), facts, "")
-        .filter(lack -> cronJob.status().active().isEmpty() || lack.code().equals(Needs.PULL_SECRET))
-        .map(lack -> lack.warning(ref, Phrases.where(ref)).pendingUntil(References.created(cronJob).plus(Grace.APPLY)))
+    return Dependencies.findMissing(Dependencies.toCreate(cronJob.namespace(), template), facts, "")
+        .filter(lack -> cronJob.status().active().isEmpty() || lack.code().equals(Dependencies.PULL_SECRET))
+        .map(lack -> lack.warning(ref, Phrases.whereToEdit(ref))
+            .pendingUntil(References.creationTime(cronJob).plus(Grace.APPLY)))
         .toList();
   }
 
@@ -64,29 +65,29 @@ final class Jobs {
   private static boolean isSuperseded(Job job, Ref owner, Facts facts) {
     return owner.is(CronJob.TYPE) && facts.find(CronJob.TYPE, owner.namespace(), owner.name())
         .filter(cronJob -> !concerns(cronJob)
-            || cronJob.status().lastSuccessfulTime().filter(References.created(job)::isBefore).isPresent())
+            || cronJob.status().lastSuccessfulTime().filter(References.creationTime(job)::isBefore).isPresent())
         .isPresent();
   }
 
   private static Finding failure(Job job, JobCondition failed, Ref owner, Facts facts) {
     var ref = Ref.of(Job.TYPE, job);
     var start = (owner.equals(ref) ? "The Job" : ref.toString()) + " has failed";
-    var where = " " + Phrases.where(owner) + ".";
+    var where = " " + Phrases.whereToEdit(owner) + ".";
     var finding = failed.reason().equals("DeadlineExceeded")
         ? Finding.error("JobFailed", owner, start + " because it did not finish within its deadline of "
             + job.spec().activeDeadlineSeconds().orElse(0) + " s.",
-            "Make it faster, or raise activeDeadlineSeconds for the next run.").lookAt(Look.yaml(owner))
+            "Make it faster, or raise activeDeadlineSeconds for the next run.").lookAt(ConsoleTab.yaml(owner))
         : lastFailedPod(job, facts).map(pod -> PodCauses.failure(new ExaminedPod(pod, owner, facts)))
-            .map(cause -> Finding.error("JobFailed", owner, continued(start, cause), cause.remedy())
+            .map(cause -> Finding.error("JobFailed", owner, prefixed(start, cause), cause.remedy())
                 .lookAt(cause.look()).suspecting(cause.suspects()))
-            .orElseGet(() -> Finding.error("JobFailed", owner, Phrases.quoting(start, failed.message()),
+            .orElseGet(() -> Finding.error("JobFailed", owner, Phrases.withMessage(start, failed.message()),
                 "Read its events; to keep the logs of failed pods, set restartPolicy: Never" + where)
-                .lookAt(Look.summary(ref)));
-    return finding.since(References.created(job))
+                .lookAt(ConsoleTab.summary(ref)));
+    return finding.since(References.creationTime(job))
         .relatedTo(failedPods(job, facts).map(pod -> Ref.of(Pod.TYPE, pod)).toList());
   }
 
-  private static String continued(String start, Finding cause) {
+  private static String prefixed(String start, Finding cause) {
     return start + ": " + Character.toLowerCase(cause.cause().charAt(0)) + cause.cause().substring(1);
   }
 
@@ -103,11 +104,12 @@ final class Jobs {
       return Optional.empty();
     }
     return lastFailedPod(job, facts)
-        .filter(pod -> facts.now().isBefore(Moments.lastTransition(pod).plus(NEXT_ATTEMPT)))
+        .filter(pod -> facts.now().isBefore(Timestamps.lastTransition(pod).plus(RETRY_DELAY_MAX)))
         .map(pod -> PodCauses.failure(new ExaminedPod(pod, owner, facts)))
         .map(cause -> Finding.warning("JobRetrying", owner,
-                continued("The Job is retrying after " + failures + " failures", cause), cause.remedy())
-            .lookAt(cause.look()).suspecting(cause.suspects()).since(References.created(job)).consequenceOf(owner));
+                prefixed("The Job is retrying after " + failures + " failures", cause), cause.remedy())
+            .lookAt(cause.look()).suspecting(cause.suspects()).since(References.creationTime(job))
+                .consequenceOf(owner));
   }
 
   private static Optional<Finding> idle(Job job, Ref owner, Facts facts) {
@@ -115,15 +117,15 @@ final class Jobs {
     if (status.active() > 0) {
       return Optional.empty();
     }
-    var last = Stream.concat(status.startTime().stream(), pods(job, facts).map(Moments::lastTransition))
-        .max(Comparator.naturalOrder()).orElseGet(() -> References.created(job));
+    var last = Stream.concat(status.startTime().stream(), pods(job, facts).map(Timestamps::lastTransition))
+        .max(Comparator.naturalOrder()).orElseGet(() -> References.creationTime(job));
     return Optional.of(Finding.error("PodsMissing", owner, "Job " + job.name() + " is not finished, but runs no pods.",
             "Read its events, and check that its controller is running.")
-        .since(last).pendingUntil(last.plus(status.failed() > 0 ? NEXT_ATTEMPT : Grace.UNEXPLAINED)));
+        .since(last).pendingUntil(last.plus(status.failed() > 0 ? RETRY_DELAY_MAX : Grace.UNEXPLAINED)));
   }
 
   private static Optional<Pod> lastFailedPod(Job job, Facts facts) {
-    return failedPods(job, facts).max(Comparator.comparing(References::created));
+    return failedPods(job, facts).max(Comparator.comparing(References::creationTime));
   }
 
   private static Stream<Pod> failedPods(Job job, Facts facts) {

@@ -24,7 +24,7 @@ public final class PodCauses {
   /** Returns the problems of a pod that is not being deleted; empty only if it works or has succeeded. */
   public static List<Finding> of(Pod pod, Facts facts) {
     var examined = ExaminedPod.of(pod, facts);
-    if (PodPhases.isEnded(pod)) {
+    if (PodPhases.isTerminal(pod)) {
       return pod.status().phase() == PodPhase.FAILED ? List.of(failure(examined)) : List.of();
     }
     var missing = missing(examined);
@@ -64,10 +64,10 @@ public final class PodCauses {
       return List.of();
     }
     var reported = refusal.orElseGet(() -> Delays.lastStep(examined).message());
-    return Needs.lacking(Needs.toStart(pod), examined.facts(), reported).map(lack -> {
-      var finding = lack.error(examined.owner(), examined.where()).since(Onset.of(examined))
-          .pendingUntil(References.created(pod).plus(Grace.APPLY));
-      return hasReadyTwin(examined) ? lack.blamedFor(finding) : finding;
+    return Dependencies.findMissing(Dependencies.toStart(pod), examined.facts(), reported).map(lack -> {
+      var finding = lack.error(examined.owner(), examined.whereToEdit()).since(ProblemStart.of(examined))
+          .pendingUntil(References.creationTime(pod).plus(Grace.APPLY));
+      return hasReadyReplica(examined) ? lack.blamedFor(finding) : finding;
     }).toList();
   }
 
@@ -79,7 +79,7 @@ public final class PodCauses {
     return container.status().state().waiting().reason().equals("ContainerCreating");
   }
 
-  private static boolean hasReadyTwin(ExaminedPod examined) {
+  private static boolean hasReadyReplica(ExaminedPod examined) {
     var pod = examined.pod();
     return examined.owner().is(Deployment.TYPE)
         && examined.facts().find(ReplicaSet.TYPE, pod.namespace(), References.controller(pod).name())
@@ -105,21 +105,22 @@ public final class PodCauses {
     // The node retries after ten seconds, so its message may be about an object that has been created since.
     var grace = waiting.reason().equals(CONFIG_ERROR) ? Grace.RETRY : Duration.ZERO;
     return Optional.of(
-        Crashes.cannotStart(container, message).pendingUntil(References.created(container.in().pod()).plus(grace)));
+        Crashes.cannotStart(container, message)
+        .pendingUntil(References.creationTime(container.in().pod()).plus(grace)));
   }
 
   /** Explains a pod in the phase Failed. */
   static Finding failure(ExaminedPod examined) {
     var status = examined.pod().status();
     if (status.reason().equals("Evicted")) {
-      return examined.specError("Evicted", Phrases.quoting("The pod was evicted", status.message()),
+      return examined.specError("Evicted", Phrases.withMessage("The pod was evicted", status.message()),
           status.message().contains("The node ") ? "Free this resource on the node, or request what the pod needs"
               : "Make the pod write less, or raise the limit");
     }
     // Sidecars are killed, and later containers never start, because another container has failed.
     return examined.containers().stream().filter(each -> !status.hasMessage() && !Containers.isSidecar(each.spec()))
         .filter(each -> each.status().state().terminated().exitCode() != 0).findFirst().map(Crashes::ofFinalExit)
-        .orElseGet(() -> examined.error("PodFailed", Phrases.quoting("The pod has failed", status.message()),
+        .orElseGet(() -> examined.error("PodFailed", Phrases.withMessage("The pod has failed", status.message()),
             "Read the pod's logs and events, and then delete or replace it."));
   }
 }

@@ -34,12 +34,12 @@ final class PodCheck {
       return finalizing ? List.of() : terminating(pod, facts);
     }
     if (pod.status().phase() == PodPhase.FAILED && hasWorkload(pod)) {
-      return replaced(pod, facts);
+      return evictedOrRejected(pod, facts);
     }
     var causes = PodCauses.of(pod, facts);
-    return !causes.isEmpty() ? causes : Needs.lacking(ownNeeds(pod), facts, "").map(lack -> {
+    return !causes.isEmpty() ? causes : Dependencies.findMissing(ownNeeds(pod), facts, "").map(lack -> {
       var examined = ExaminedPod.of(pod, facts);
-      return lack.blamedFor(lack.warning(examined.owner(), examined.where()));
+      return lack.blamedFor(lack.warning(examined.owner(), examined.whereToEdit()));
     }).toList();
   }
 
@@ -48,8 +48,9 @@ final class PodCheck {
   }
 
   /** Empty for a workload's pods, whose dependencies are checked once, in the template. */
-  private static List<Need> ownNeeds(Pod pod) {
-    return hasWorkload(pod) || pod.spec().restartPolicy() == RestartPolicy.NEVER ? List.of() : Needs.toStart(pod);
+  private static List<Dependency> ownNeeds(Pod pod) {
+    return hasWorkload(pod) || pod.spec().restartPolicy() == RestartPolicy.NEVER ? List.of()
+        : Dependencies.toStart(pod);
   }
 
   private static List<Finding> terminating(Pod pod, Facts facts) {
@@ -65,12 +66,12 @@ final class PodCheck {
   }
 
   /** Reports evicted and rejected pods, which their replacements would hide. A Job reports its own failed pods. */
-  private static List<Finding> replaced(Pod pod, Facts facts) {
+  private static List<Finding> evictedOrRejected(Pod pod, Facts facts) {
     var status = pod.status();
     boolean refused = status.reason().equals("Evicted")
         || (status.message().startsWith("Pod was rejected") && !status.reason().equals("NodeShutdown"));
     if (!refused || References.isControlledBy(Job.TYPE, pod)
-        || facts.now().isAfter(Moments.lastTransition(pod).plus(Grace.AFTERMATH))) {
+        || facts.now().isAfter(Timestamps.lastTransition(pod).plus(Grace.AFTER_RECOVERY))) {
       return List.of();
     }
     var examined = ExaminedPod.of(pod, facts);

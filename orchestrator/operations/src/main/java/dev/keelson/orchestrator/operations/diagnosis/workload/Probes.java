@@ -15,7 +15,7 @@ final class Probes {
   private Probes() {}
 
   /** Returns a finding if a probe caused the container's last exit, which only events show. */
-  static Optional<Finding> kill(ExaminedContainer container) {
+  static Optional<Finding> killedByProbe(ExaminedContainer container) {
     var spec = container.spec();
     var verb = " was stopped because it failed";
     return container.latestEvent("Killing", " probe").filter(event -> Crashes.explainsExit(event, container))
@@ -30,7 +30,7 @@ final class Probes {
     if (!container.isRunning() || container.status().ready()) {
       return Optional.empty();
     }
-    var startedBy = container.startedAt().plus(allowance(spec.startupProbe()));
+    var startedBy = container.startedAt().plus(timeAllowed(spec.startupProbe()));
     if (spec.hasStartupProbe() && !container.status().started().orElse(false)) {
       return Optional.of(failing(container, "Startup", spec.startupProbe(), " has not passed")
           .pendingUntil(startedBy.plus(Grace.RETRY)));
@@ -41,10 +41,10 @@ final class Probes {
     var unready = container.in().unreadySince();
     boolean wasReady = unready.isAfter(container.startedAt().plusSeconds(1));
     return Optional.of(failing(container, "Readiness", spec.readinessProbe(), " does not pass").pendingUntil(
-        wasReady ? unready.plus(Grace.APPLY) : startedBy.plus(allowance(spec.readinessProbe())).plus(Grace.RETRY)));
+        wasReady ? unready.plus(Grace.APPLY) : startedBy.plus(timeAllowed(spec.readinessProbe())).plus(Grace.RETRY)));
   }
 
-  private static Duration allowance(Probe probe) {
+  private static Duration timeAllowed(Probe probe) {
     return Duration.ofSeconds(Math.min(ALLOWANCE_SECONDS_MAX,
         probe.initialDelaySeconds() + (long) probe.periodSeconds() * probe.failureThreshold()));
   }
@@ -57,7 +57,7 @@ final class Probes {
     // The rest of this message is the address of one pod, and the finding may stand for many.
     var brief = result.contains("connection refused") ? "connection refused" : result;
     return pod.specError(kind + "Probe",
-            Phrases.quoting(container.title() + verb + " its " + name + " probe (" + action(probe) + ")", brief),
+            Phrases.withMessage(container.title() + verb + " its " + name + " probe (" + action(probe) + ")", brief),
             "Check the application's logs, or correct the " + name + "Probe or give it more time")
         .suspecting(pod.configuration()).consequenceOf(pod.node());
   }

@@ -1,8 +1,8 @@
 package dev.keelson.orchestrator.operations.diagnosis.workload;
 
+import dev.keelson.orchestrator.operations.diagnosis.finding.ConsoleTab;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
-import dev.keelson.orchestrator.operations.diagnosis.finding.Look;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.types.ApiObject;
@@ -36,20 +36,21 @@ record RefusedCreation(String message, Instant since) {
     var failures = facts.events(workload).reversed().stream()
         .takeWhile(event -> !event.reason().equals("SuccessfulCreate"))
         .filter(event -> event.reason().equals("FailedCreate")).toList();
-    return failures.stream().map(Moments::firstSeen).min(Comparator.naturalOrder())
+    return failures.stream().map(Timestamps::firstSeen).min(Comparator.naturalOrder())
         .map(first -> new RefusedCreation(failures.getFirst().message(), first));
   }
 
   Finding finding(Ref owner, PodSpec template, Facts facts) {
-    var named = Needs.toCreate(owner.namespace(), template).stream().filter(need -> need.isReportedMissing(message));
-    return Needs.lacking(named.toList(), facts, message).findFirst()
-        .map(lack -> lack.error(owner, Phrases.where(owner))).or(() -> quota(owner))
+    var named = Dependencies.toCreate(owner.namespace(), template).stream()
+        .filter(need -> need.isReportedMissing(message));
+    return Dependencies.findMissing(named.toList(), facts, message).findFirst()
+        .map(lack -> lack.error(owner, Phrases.whereToEdit(owner))).or(() -> quota(owner))
         .orElseGet(() -> policy(owner, facts)).since(since).pendingUntil(since.plus(Grace.APPLY));
   }
 
   private String cause(String because, String detail) {
     var what = message.contains("Error creating job") ? "Jobs" : "Pods";
-    return Phrases.quoting(what + " cannot be created" + (because.isEmpty() ? "" : " because " + because), detail);
+    return Phrases.withMessage(what + " cannot be created" + (because.isEmpty() ? "" : " because " + because), detail);
   }
 
   private Optional<Finding> quota(Ref owner) {
@@ -57,8 +58,8 @@ record RefusedCreation(String message, Instant since) {
       var quota = Ref.of(ResourceQuota.TYPE, owner.namespace(), match.group(2));
       var finding = match.group(1).equals("exceeded")
           ? Finding.error("QuotaExceeded", owner, cause("they would exceed " + quota, match.group(3)),
-              "Raise the quota, or run fewer or smaller pods in this namespace.").lookAt(Look.summary(quota))
-          : inSpec("QuotaNeedsResources", owner, cause(quota + " requires requests or limits", match.group(3)),
+              "Raise the quota, or run fewer or smaller pods in this namespace.").lookAt(ConsoleTab.summary(quota))
+          : specError("QuotaNeedsResources", owner, cause(quota + " requires requests or limits", match.group(3)),
               "Add a LimitRange with defaults, or set them");
       return finding.relatedTo(quota).suspecting(quota);
     });
@@ -71,14 +72,14 @@ record RefusedCreation(String message, Instant since) {
       // Each violation is followed by its fix in parentheses, which together fill a paragraph.
       var violations = Phrases.after("\": ", reason).replaceAll(" \\([^)]*\\)", "");
       var level = Phrases.after("\"", reason).replaceFirst("(?s):.*", "");
-      return inSpec("PodSecurity", owner, cause("they violate the Pod Security level " + level, violations),
+      return specError("PodSecurity", owner, cause("they violate the Pod Security level " + level, violations),
           "Change the namespace's label pod-security.kubernetes.io/enforce, or correct these settings")
           .suspecting(Ref.of(Namespace.TYPE, "", owner.namespace()));
     }
     if (reason.contains(" usage per ") || reason.contains(" ratio per ")) {
       var ranges = facts.list(LimitRange.TYPE, owner.namespace()).orElse(List.of()).stream()
           .map(range -> Ref.of(LimitRange.TYPE, range)).toList();
-      return inSpec("LimitRangeViolated", owner, cause("they violate a LimitRange", reason),
+      return specError("LimitRangeViolated", owner, cause("they violate a LimitRange", reason),
           "Change the LimitRange, or the requests and limits").relatedTo(ranges).suspecting(ranges);
     }
     var webhooks = WEBHOOK.matcher(reason).results().limit(1).flatMap(match -> webhooks(match.group(1), facts))
@@ -89,9 +90,9 @@ record RefusedCreation(String message, Instant since) {
           .relatedTo(webhooks).suspecting(webhooks).consequenceOf(webhooks);
     }
     return reason.contains(" denied ")
-        ? inSpec("AdmissionDenied", owner, cause("", reason), "Change the policy, or comply with it")
+        ? specError("AdmissionDenied", owner, cause("", reason), "Change the policy, or comply with it")
             .relatedTo(webhooks).suspecting(webhooks)
-        : inSpec("CannotCreate", owner, cause("", reason),
+        : specError("CannotCreate", owner, cause("", reason),
             "Remove the cause and wait for the next attempt, or correct the spec");
   }
 
@@ -105,7 +106,8 @@ record RefusedCreation(String message, Instant since) {
             .map(each -> Ref.of(mutating, each)));
   }
 
-  private static Finding inSpec(String code, Ref owner, String cause, String change) {
-    return Finding.error(code, owner, cause, change + " " + Phrases.where(owner) + ".").lookAt(Look.yaml(owner));
+  private static Finding specError(String code, Ref owner, String cause, String change) {
+    return Finding.error(code, owner, cause, change + " " + Phrases.whereToEdit(owner) + ".")
+        .lookAt(ConsoleTab.yaml(owner));
   }
 }

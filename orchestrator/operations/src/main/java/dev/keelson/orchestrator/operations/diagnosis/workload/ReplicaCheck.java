@@ -46,8 +46,9 @@ record ReplicaCheck(Ref ref, Replicas workload, Facts facts) {
       return unexplained().stream().toList();
     }
     // Old pods can make up the count of ready ones while a new pod fails, and then that pod reports what is missing.
-    return Needs.lacking(workload.needs(), facts, "").filter(_ -> pods().stream().noneMatch(ReplicaCheck::isUnready))
-        .map(lack -> lack.blamedFor(lack.warning(ref, Phrases.where(ref)))).toList();
+    return Dependencies.findMissing(workload.needs(), facts, "")
+        .filter(_ -> pods().stream().noneMatch(ReplicaCheck::isUnready))
+        .map(lack -> lack.blamedFor(lack.warning(ref, Phrases.whereToEdit(ref)))).toList();
   }
 
   private Optional<Finding> refused() {
@@ -60,7 +61,7 @@ record ReplicaCheck(Ref ref, Replicas workload, Facts facts) {
     // In a rollout, a terminating pod may hold the quota that its successor needs.
     return refusal.map(each -> each.finding(ref, workload.template(), facts)).map(finding -> pods().stream()
         .flatMap(pod -> pod.metadata().deletionTimestamp().stream()).max(Comparator.naturalOrder())
-        .map(gone -> finding.pendingUntil(gone.plus(Grace.APPLY))).orElse(finding));
+        .map(deletion -> finding.pendingUntil(deletion.plus(Grace.APPLY))).orElse(finding));
   }
 
   private Optional<Finding> rollout() {
@@ -82,7 +83,7 @@ record ReplicaCheck(Ref ref, Replicas workload, Facts facts) {
         ? deployment.spec().progressDeadlineSeconds().orElse(0) : 0;
     var detail = waited > 0 ? "no new pod became available within " + waited + " s" : progress.message();
     return Optional.of(Finding.error("RolloutStuck", ref,
-            Phrases.quoting("The rollout is stuck" + updated, detail),
+            Phrases.withMessage("The rollout is stuck" + updated, detail),
             "Check its newest pods, or go back with \"kubectl rollout undo" + arguments)
         .since(changed.minusSeconds(waited)).consequenceOf(ref).consequenceOf(
             pods().stream().filter(ReplicaCheck::isUnready).map(pod -> Ref.of(Pod.TYPE, pod)).toList()));
@@ -105,12 +106,13 @@ record ReplicaCheck(Ref ref, Replicas workload, Facts facts) {
 
   private Instant lastActivity(List<Pod> pods) {
     return Stream.of(
-            pods.stream().filter(pod -> !PodPhases.isEnded(pod))
-                .map(pod -> pod.metadata().deletionTimestamp().orElseGet(() -> Moments.lastTransition(pod))),
+            pods.stream().filter(pod -> !PodPhases.isTerminal(pod))
+                .map(pod -> pod.metadata().deletionTimestamp().orElseGet(() -> Timestamps.lastTransition(pod))),
             workload.conditions().stream().flatMap(condition -> condition.lastTransitionTime().stream()),
             facts.events(workload.object()).stream().filter(event -> event.type().equals("Normal"))
-                .map(Moments::lastSeen))
-        .flatMap(times -> times).max(Comparator.naturalOrder()).orElseGet(() -> References.created(workload.object()));
+                .map(Timestamps::lastSeen))
+        .flatMap(times -> times).max(Comparator.naturalOrder())
+            .orElseGet(() -> References.creationTime(workload.object()));
   }
 
   private List<Pod> pods() {
@@ -119,6 +121,6 @@ record ReplicaCheck(Ref ref, Replicas workload, Facts facts) {
 
   /** An unready pod always has a finding of its own. */
   private static boolean isUnready(Pod pod) {
-    return !pod.isDeleting() && !PodPhases.isEnded(pod) && !pod.status().isTrue("Ready");
+    return !pod.isDeleting() && !PodPhases.isTerminal(pod) && !pod.status().isTrue("Ready");
   }
 }

@@ -81,7 +81,7 @@ record Replicas(ApiObject object, PodSpec template, LabelSelector selector, Coun
     return isObserved() && !lacksPods() && counts.ready() >= counts.desired();
   }
 
-  List<Need> needs() {
-    return Needs.toCreate(object.namespace(), template);
+  List<Dependency> needs() {
+    return Dependencies.toCreate(object.namespace(), template);
   }
 }

@@ -62,7 +62,7 @@ final class Unscheduled {
     boolean hasClaims = !examined.claims().isEmpty();
     return examined.error("NoScheduler", "The scheduler \"" + spec.schedulerName() + "\" has not assigned a node.",
             "Check that this scheduler is running" + (hasClaims ? " and the pod's claims are bound" : "")
-                + ", or change schedulerName " + examined.where() + ".")
+                + ", or change schedulerName " + examined.whereToEdit() + ".")
         .pendingUntil(since.plus(hasClaims ? Grace.UNEXPLAINED : Grace.RETRY)).consequenceOf(examined.claims());
   }
 
@@ -76,7 +76,7 @@ final class Unscheduled {
     var closest = obstacles.stream().max(Comparator.comparing(Obstacle::grace)).orElseThrow();
     var grace = pod.placement().nominatedNode().isEmpty() ? closest.grace() : Grace.UNEXPLAINED;
     var text = obstacles.stream().map(Obstacle::text).collect(Collectors.joining("; "));
-    return examined.error("Unschedulable", Phrases.quoting("No node can run the pod", text), closest.remedy())
+    return examined.error("Unschedulable", Phrases.withMessage("No node can run the pod", text), closest.remedy())
         .pendingUntil(examined.unreadySince().plus(grace)).suspecting(closest.nodes()).consequenceOf(closest.nodes())
         .consequenceOf(concernsVolume(reasons) ? examined.claims() : List.of());
   }
@@ -95,7 +95,7 @@ final class Unscheduled {
       return insufficient(reason.substring(INSUFFICIENT.length()));
     }
     if (reason.contains("Pod's node affinity") || reason.contains("[NodeAffinity]")) {
-      return inSpec("it requires a node with " + wantedLabels(),
+      return specObstacle("it requires a node with " + wantedLabels(),
           "Label a node to match, or change the nodeSelector or nodeAffinity", Grace.APPLY);
     }
     if (reason.contains("unschedulable")) {
@@ -110,7 +110,7 @@ final class Unscheduled {
           Grace.UNEXPLAINED, List.of());
     }
     return reason.contains("affinity") || reason.contains("spread") || reason.contains("ports")
-        ? inSpec(text, "Add a node, run fewer replicas, or relax this requirement", Grace.RELEASE)
+        ? specObstacle(text, "Add a node, run fewer replicas, or relax this requirement", Grace.RELEASE)
         : new Obstacle(text, "Add a node that can run the pod, or delete other pods.", Grace.RELEASE, List.of());
   }
 
@@ -123,9 +123,10 @@ final class Unscheduled {
     long largest = nodes.stream().mapToLong(node -> node.allocatable().amount(resource)).max().orElse(Long.MAX_VALUE);
     var requests = "it requests " + Amount.withLabel(resource, requested);
     return requested > largest
-        ? inSpec(requests + ", and the largest node has " + Amount.withLabel(resource, Amount.down(resource, largest)),
+        ? specObstacle(requests + ", and the largest node has "
+            + Amount.withLabel(resource, Amount.roundDown(resource, largest)),
             "Add a larger node, or lower the request", Grace.APPLY)
-        : inSpec(requests + ", which is more than is free", "Add a node, delete other pods, or lower the request",
+        : specObstacle(requests + ", which is more than is free", "Add a node, delete other pods, or lower the request",
             Grace.RELEASE);
   }
 
@@ -143,7 +144,8 @@ final class Unscheduled {
     var text = "it does not tolerate the taint " + taint;
     return key.startsWith("node.kubernetes.io/")
         ? new Obstacle(text, "Repair the node; its conditions give the cause.", Grace.RETRY, tainted)
-        : new Obstacle(text, "Remove the taint, or add a toleration " + examined.where() + ".", Grace.APPLY, tainted);
+        : new Obstacle(text, "Remove the taint, or add a toleration " + examined.whereToEdit() + ".", Grace.APPLY,
+            tainted);
   }
 
   private List<Ref> nodesThat(Predicate<NodeFacts> condition) {
@@ -151,7 +153,7 @@ final class Unscheduled {
         .map(node -> Ref.of(Node.TYPE, "", node.name())).toList();
   }
 
-  private Obstacle inSpec(String text, String change, Duration grace) {
-    return new Obstacle(text, change + " " + examined.where() + ".", grace, List.of());
+  private Obstacle specObstacle(String text, String change, Duration grace) {
+    return new Obstacle(text, change + " " + examined.whereToEdit() + ".", grace, List.of());
   }
 }

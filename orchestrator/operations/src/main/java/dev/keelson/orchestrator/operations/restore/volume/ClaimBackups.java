@@ -5,8 +5,8 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.volume.data.BackupCopy;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
-import dev.keelson.orchestrator.volume.data.Copy;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -39,8 +39,8 @@ public record ClaimBackups(ObjectKey claim, String volume, List<BackupRecord> re
     return new ClaimBackups(claim, volume, catalog.stream()
         .filter(record -> (keyOf(record).equals(claim) || record.volume().equals(volume)) && !record.copies().isEmpty())
         .sorted(Comparator.comparing((BackupRecord record) -> record.volume().equals(volume))
-            .thenComparingLong(record -> first(record).revision()).thenComparing(record -> time(first(record)))
-            .reversed()).toList());
+            .thenComparingLong(record -> newestCopy(record).revision())
+            .thenComparing(record -> time(newestCopy(record))).reversed()).toList());
   }
 
   public static ObjectKey keyOf(BackupRecord record) {
@@ -52,42 +52,44 @@ public record ClaimBackups(ObjectKey claim, String volume, List<BackupRecord> re
   }
 
   /** The record of the wanted backup, without its newer ones. */
-  public BackupRecord choose(Wanted wanted) {
+  public BackupRecord choose(BackupSelector wanted) {
     var matches = matches(wanted);
     if (matches.size() == 1) {
       return matches.getFirst();
     }
     var list = "\"keelson volumes backups " + claim + "\"";
-    var choices = matches.stream().map(this::offer).collect(Collectors.joining(", or "));
+    var choices = matches.stream().map(this::describeChoice).collect(Collectors.joining(", or "));
     throw new UserError(switch (wanted) {
-      case Wanted.Newest _ -> "the claim " + claim + " was deleted and created again, so its newest backup may lack the"
+      case BackupSelector.Newest _ -> "the claim " + claim
+          + " was deleted and created again, so its newest backup may lack the"
           + " data that you want: give " + choices;
-      case Wanted.Until(var time) -> matches.isEmpty()
+      case BackupSelector.Until(var time) -> matches.isEmpty()
           ? "all backups of " + claim + " are newer than " + time + ": choose a time from " + list
           : "the recorded times do not tell which backup of " + claim + " is the newest up to " + time + ": give "
               + choices;
-      case Wanted.Snapshot(var id) -> (matches.isEmpty() ? "no snapshot" : "more than one snapshot") + " of " + claim
-          + " begins with " + id + ": choose one from " + list;
+      case BackupSelector.Snapshot(var id) -> (matches.isEmpty() ? "no snapshot" : "more than one snapshot") + " of "
+          + claim + " begins with " + id + ": choose one from " + list;
     });
   }
 
   /** Returns a hint for each other claim of this name whose data is not in the chosen backup. */
   List<String> alternatives(String chosenVolume) {
-    return unrelated().stream().filter(record -> !record.volume().equals(chosenVolume))
+    return notSuperseded().stream().filter(record -> !record.volume().equals(chosenVolume))
         .map(record -> claim + ": another claim of this name has backups too; \"keelson volumes restore " + claim
-            + "\" takes " + offer(record)).toList();
+            + "\" takes " + describeChoice(record)).toList();
   }
 
-  private List<BackupRecord> matches(Wanted wanted) {
+  private List<BackupRecord> matches(BackupSelector wanted) {
     return switch (wanted) {
-      case Wanted.Newest _ -> unrelated();
-      case Wanted.Until(var time) -> until(time);
-      case Wanted.Snapshot(var id) -> each().filter(each -> first(each).snapshot().startsWith(id)).toList();
+      case BackupSelector.Newest _ -> notSuperseded();
+      case BackupSelector.Until(var time) -> until(time);
+      case BackupSelector.Snapshot(var id) -> perBackup().filter(each -> newestCopy(each).snapshot().startsWith(id))
+          .toList();
     };
   }
 
   /** Leaves out a deleted claim whose data was restored into a later one, and has been backed up there. */
-  private List<BackupRecord> unrelated() {
+  private List<BackupRecord> notSuperseded() {
     var left = records.stream().filter(record -> isCurrent(record)
         || records.stream().noneMatch(later -> later.predecessors().contains(record.volume()))).toList();
     return left.isEmpty() ? records : left;
@@ -95,31 +97,31 @@ public record ClaimBackups(ObjectKey claim, String volume, List<BackupRecord> re
 
   /** Returns the newest backup up to a time; several if claims share that time, or if times and revisions disagree. */
   private List<BackupRecord> until(Instant limit) {
-    var earlier = each().filter(each -> !time(first(each)).isAfter(limit)).toList();
-    var latest = earlier.stream().map(each -> time(first(each))).max(Comparator.naturalOrder()).orElse(limit);
+    var earlier = perBackup().filter(each -> !time(newestCopy(each)).isAfter(limit)).toList();
+    var latest = earlier.stream().map(each -> time(newestCopy(each))).max(Comparator.naturalOrder()).orElse(limit);
     var matches = new LinkedHashSet<BackupRecord>();
     for (var record : records) {
       var own = earlier.stream().filter(each -> each.volume().equals(record.volume())).toList();
-      own.stream().filter(each -> time(first(each)).equals(latest)).findFirst().ifPresent(byClock -> {
+      own.stream().filter(each -> time(newestCopy(each)).equals(latest)).findFirst().ifPresent(byClock -> {
         matches.add(latest.equals(limit) ? byClock : own.getFirst());
         matches.add(byClock);
       });
     }
     // Only the store's revision orders the backups of different claims. Backups from 0.2.0 have no revision.
-    long revision = matches.stream().mapToLong(each -> first(each).revision()).max().orElse(0);
-    earlier.stream().filter(each -> !latest.equals(limit) && revision > 0 && first(each).revision() > revision)
-        .max(Comparator.comparingLong(each -> first(each).revision())).ifPresent(matches::add);
+    long revision = matches.stream().mapToLong(each -> newestCopy(each).revision()).max().orElse(0);
+    earlier.stream().filter(each -> !latest.equals(limit) && revision > 0 && newestCopy(each).revision() > revision)
+        .max(Comparator.comparingLong(each -> newestCopy(each).revision())).ifPresent(matches::add);
     return List.copyOf(matches);
   }
 
   /** For each backup, its record without the newer ones. */
-  private Stream<BackupRecord> each() {
+  private Stream<BackupRecord> perBackup() {
     return records.stream().flatMap(record -> IntStream.range(0, record.copies().size())
         .mapToObj(index -> record.withCopies(record.copies().subList(index, record.copies().size()))));
   }
 
-  private String offer(BackupRecord record) {
-    var copy = first(record);
+  private String describeChoice(BackupRecord record) {
+    var copy = newestCopy(record);
     boolean isOnly = until(time(copy)).equals(List.of(record));
     return (isOnly ? "--time=" + copy.time() : "--snapshot=" + copy.snapshot()) + " for the backup of "
         + (isOnly ? "" : copy.time() + " of ") + owner(record);
@@ -127,14 +129,15 @@ public record ClaimBackups(ObjectKey claim, String volume, List<BackupRecord> re
 
   String owner(BackupRecord record) {
     return (isCurrent(record) ? "the current claim" : "a deleted claim") + " (volume " + record.volume()
-        + Optional.ofNullable(first(record).usedBytes()).map(bytes -> ", " + PlacedCopy.size(bytes)).orElse("") + ")";
+        + Optional.ofNullable(newestCopy(record).usedBytes()).map(bytes -> ", " + PlacedCopy.formatSize(bytes))
+        .orElse("") + ")";
   }
 
-  private static Copy first(BackupRecord record) {
+  private static BackupCopy newestCopy(BackupRecord record) {
     return record.copies().getFirst();
   }
 
-  private static Instant time(Copy copy) {
+  private static Instant time(BackupCopy copy) {
     return Instant.parse(copy.time());
   }
 }

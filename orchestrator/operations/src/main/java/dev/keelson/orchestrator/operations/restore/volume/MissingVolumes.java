@@ -12,8 +12,8 @@ import dev.keelson.orchestrator.operations.backup.volume.LocalClaim;
 import dev.keelson.orchestrator.operations.volume.Agents;
 import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.operations.volume.Destination;
-import dev.keelson.orchestrator.operations.volume.Moving;
 import dev.keelson.orchestrator.operations.volume.RestoreHistory;
+import dev.keelson.orchestrator.operations.volume.VolumeMover;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
@@ -38,10 +38,10 @@ import java.util.stream.Stream;
  * command's thread uses an instance.
  */
 public final class MissingVolumes {
-  private static final Duration WAIT_MAX = Duration.ofSeconds(60);
+  private static final Duration NODE_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration POLL = Duration.ofSeconds(1);
 
-  private final Restoring restoring;
+  private final ClaimRestorer restorer;
   private final RestClient client;
   private final Consumer<String> out;
   private final InstantSource clock;
@@ -51,44 +51,45 @@ public final class MissingVolumes {
   private final List<String> failures = new ArrayList<>();
   private List<String> shownNodes = List.of();
 
-  public MissingVolumes(Restoring restoring, InstantSource clock) {
-    this(restoring, clock, Optional.empty());
+  public MissingVolumes(ClaimRestorer restorer, InstantSource clock) {
+    this(restorer, clock, Optional.empty());
   }
 
   /** {@code restored} is the backup of the store, if the caller has just restored it. */
-  public MissingVolumes(Restoring restoring, InstantSource clock, Optional<Manifest> restored) {
+  public MissingVolumes(ClaimRestorer restorer, InstantSource clock, Optional<Manifest> restored) {
     this.restored = restored;
-    this.restoring = restoring;
-    this.client = restoring.client();
-    this.out = restoring.out();
+    this.restorer = restorer;
+    this.client = restorer.client();
+    this.out = restorer.out();
     this.clock = clock;
   }
 
   /** Runs the restores concurrently, because pods may be slow to stop. Throws if any claim is left in doubt. */
   public void restore() throws InterruptedException {
-    var holdings = settle(LocalClaim.list(client));
+    var reports = awaitNodes(LocalClaim.list(client));
     var catalog = new Catalog(client).all();
     var claims = LocalClaim.list(client);
     if (claims.isEmpty()) {
       out.accept("There are no local volumes to restore.");
     }
     groups.addAll(LocalClaim.groups(client, claims)); // now, because a restore deletes the pods that connect them
-    var busy = claims.stream().filter(claim -> isInTransfer(claim, holdings)).map(LocalClaim::key).toList();
+    var busy = claims.stream().filter(claim -> isInTransfer(claim, reports)).map(LocalClaim::key).toList();
     for (var claim : claims.stream().filter(each -> !busy.contains(each.key())).toList()) {
       // A node may have come back during the restores before.
-      check(claim, catalog, holdings.has(claim) || started.isEmpty() ? holdings : Holdings.read(client));
+      restoreIfMissing(claim, catalog, reports.has(claim) || started.isEmpty() ? reports
+          : NodeInventories.read(client));
     }
     for (var key : busy) {
-      checkAfterTransfer(key, catalog);
+      restoreAfterTransfer(key, catalog);
     }
     for (var each : started) {
       try {
-        new Moving(client, out).follow(each.volume().name());
+        new VolumeMover(client, out).follow(each.volume().name());
       } catch (IOException | UserError | Refusal failed) {
         fail(each, Causes.of(failed));
       }
     }
-    nameOrphans(holdings);
+    reportOrphans(reports);
     if (!failures.isEmpty()) {
       throw new UserError("failed to restore " + failures.getFirst()
           + (failures.size() > 1 ? " (and " + (failures.size() - 1) + " more)" : "")
@@ -97,16 +98,16 @@ public final class MissingVolumes {
   }
 
   /** Waits for nodes that may be reconnecting. */
-  private Holdings settle(List<LocalClaim> claims) throws InterruptedException {
-    var end = clock.instant().plus(WAIT_MAX);
-    return Wait.forever().every(POLL).untilPresent(() -> settled(claims, end)).orElseThrow();
+  private NodeInventories awaitNodes(List<LocalClaim> claims) throws InterruptedException {
+    var end = clock.instant().plus(NODE_TIMEOUT);
+    return Wait.forever().every(POLL).untilPresent(() -> pollNodes(claims, end)).orElseThrow();
   }
 
-  private Optional<Holdings> settled(List<LocalClaim> claims, Instant end) {
-    var holdings = Holdings.read(client);
-    var awaited = !clock.instant().isBefore(end) || claims.isEmpty() ? List.<String>of() : awaited(claims, holdings);
+  private Optional<NodeInventories> pollNodes(List<LocalClaim> claims, Instant end) {
+    var reports = NodeInventories.read(client);
+    var awaited = !clock.instant().isBefore(end) || claims.isEmpty() ? List.<String>of() : awaited(claims, reports);
     if (awaited.isEmpty()) {
-      return Optional.of(holdings);
+      return Optional.of(reports);
     }
     if (!awaited.equals(shownNodes)) {
       out.accept("Waiting up to a minute for nodes that may have or take volumes: " + String.join(", ", awaited));
@@ -116,49 +117,50 @@ public final class MissingVolumes {
   }
 
   /** Lists the nodes to wait for. A new one is Ready before it has its serving certificate and reports free space. */
-  private List<String> awaited(List<LocalClaim> claims, Holdings holdings) {
+  private List<String> awaited(List<LocalClaim> claims, NodeInventories reports) {
     var nodes = client.list(Node.TYPE, Selection.ALL, node -> node.editStatus().removeImages());
-    if (claims.stream().allMatch(holdings::has)) {
+    if (claims.stream().allMatch(reports::has)) {
       return nodes.stream().filter(RestoreNotice::isUnclaimed).map(Node::name).toList();
     }
-    var starting = nodes.stream().filter(node -> Agents.isUp(node) && !holdings.outdated().contains(node.name())
-        && (!Agents.isVerifiable(node) || node.annotation(LocalStorage.ROOM).isEmpty())).map(Node::name);
+    var starting = nodes.stream().filter(node -> Agents.isUp(node) && !reports.outdated().contains(node.name())
+        && (!Agents.isVerifiable(node) || node.annotation(LocalStorage.FREE_SPACE).isEmpty())).map(Node::name);
     // A node that has joined after the backup registers again.
-    var holders = claims.stream().flatMap(claim -> new OtherCopies(claim, holdings).lastHolder().stream());
-    return Stream.of(holdings.unasked().stream(), holders, starting).flatMap(names -> names).distinct().toList();
+    var holders = claims.stream().flatMap(claim -> new OtherCopies(claim, reports).lastHolder().stream());
+    return Stream.of(reports.unresponsive().stream(), holders, starting).flatMap(names -> names).distinct().toList();
   }
 
   /** During a transfer, a node can seem to lack its data. A committed one to a lost node never ends, so is ignored. */
-  private static boolean isInTransfer(LocalClaim claim, Holdings holdings) {
+  private static boolean isInTransfer(LocalClaim claim, NodeInventories reports) {
     return claim.runningTransfer().filter(transfer -> transfer.phase() != Transfer.Phase.COMMITTED
-        || holdings.inventories().containsKey(claim.node())).isPresent();
+        || reports.inventories().containsKey(claim.node())).isPresent();
   }
 
-  private void checkAfterTransfer(ObjectKey key, List<BackupRecord> catalog) throws InterruptedException {
+  private void restoreAfterTransfer(ObjectKey key, List<BackupRecord> catalog) throws InterruptedException {
     try {
-      new Moving(client, out).follow(client.get(PersistentVolumeClaim.TYPE, key).spec().volumeName());
+      new VolumeMover(client, out).follow(client.get(PersistentVolumeClaim.TYPE, key).spec().volumeName());
     } catch (IOException | UserError | Refusal failed) {
       out.accept(key + ": " + Causes.of(failed));
     }
     for (var claim : LocalClaim.list(client).stream().filter(each -> each.key().equals(key)).toList()) {
-      check(claim, catalog, Holdings.read(client));
+      restoreIfMissing(claim, catalog, NodeInventories.read(client));
     }
   }
 
-  private void check(LocalClaim claim, List<BackupRecord> catalog, Holdings holdings) throws InterruptedException {
+  private void restoreIfMissing(LocalClaim claim, List<BackupRecord> catalog, NodeInventories reports)
+      throws InterruptedException {
     var backups = ClaimBackups.of(catalog, claim.key(), claim.volume().name());
     var own = backups.records().stream().filter(backups::isCurrent).findFirst();
-    var others = new OtherCopies(claim, holdings);
-    var doubt = others.doubt();
-    if (doubt.isPresent() && !restoring.allowsOlder()) {
-      fail(claim, doubt.get() + "; to do without it, add --allow-older");
+    var others = new OtherCopies(claim, reports);
+    var newerDataWarning = others.newerDataWarning();
+    if (newerDataWarning.isPresent() && !restorer.allowsOlder()) {
+      fail(claim, newerDataWarning.get() + "; to do without it, add --allow-older");
       return;
     }
-    doubt.ifPresent(text -> out.accept(claim.key() + ": " + text));
-    var silence =
-        others.silence().filter(_ -> !restoring.allowsOlder() || holdings.failures().containsKey(claim.node()));
+    newerDataWarning.ifPresent(text -> out.accept(claim.key() + ": " + text));
+    var queryFailure =
+        others.queryFailure().filter(_ -> !restorer.allowsOlder() || reports.failures().containsKey(claim.node()));
     var predecessors = RestoreHistory.of(claim.volume()).predecessors(claim.volume().name());
-    if (holdings.has(claim)) {
+    if (reports.has(claim)) {
       out.accept("Kept the data of " + claim.key() + " on " + claim.node() + (own.isEmpty() ? ""
           : "; to go back to its backup, run \"keelson volumes restore " + claim.key() + "\""));
     } else if (!own.map(BackupRecord::predecessors).orElse(List.of()).containsAll(predecessors)
@@ -168,17 +170,17 @@ public final class MissingVolumes {
     } else if (own.isEmpty()) {
       out.accept(claim.key() + " has no backup; its pods need the data on " + claim.node() + ", or a new claim");
       backups.alternatives("").forEach(out);
-    } else if (silence.isPresent()) {
-      fail(claim, silence.get());
+    } else if (queryFailure.isPresent()) {
+      fail(claim, queryFailure.get());
     } else {
-      start(claim, backups, own.get(), holdings.unasked());
+      start(claim, backups, own.get(), reports.unresponsive());
     }
   }
 
-  private void start(LocalClaim claim, ClaimBackups backups, BackupRecord from, List<String> unasked)
+  private void start(LocalClaim claim, ClaimBackups backups, BackupRecord from, List<String> unresponsive)
       throws InterruptedException {
     if (client.find(PersistentVolume.TYPE, ObjectKey.of(claim.volume()))
-        .filter(now -> step(now).equals(step(claim.volume()))).isEmpty()) {
+        .filter(now -> transferState(now).equals(transferState(claim.volume()))).isEmpty()) {
       fail(claim, "it was moved, restored or deleted meanwhile; check it with \"keelson volumes\"");
       return;
     }
@@ -186,19 +188,19 @@ public final class MissingVolumes {
     if (store.filter(Manifest::lacksUnknownVolumes).isPresent()) {
       out.accept(claim.key() + ": the restored backup of " + store.get().time() + " is incomplete, and does not tell"
           + " which volumes it lacks; this one's snapshot is of " + from.copies().getFirst().time());
-    } else if (!restoring.allowsOlder()
+    } else if (!restorer.allowsOlder()
         && store.filter(backup -> backup.lacksVolumes() && backup.ownCopy(from.copies()).isEmpty()).isPresent()) {
       fail(claim, "the restored backup of " + store.get().time() + " is incomplete, and has only the earlier snapshot"
           + " of " + from.copies().getFirst().time() + "; restore a complete backup, or add --allow-older");
       return;
     }
-    if (!unasked.isEmpty()) {
-      out.accept(claim.key() + ": newer data may be on nodes that do not respond (" + String.join(", ", unasked)
+    if (!unresponsive.isEmpty()) {
+      out.accept(claim.key() + ": newer data may be on nodes that do not respond (" + String.join(", ", unresponsive)
           + "); \"keelson volumes\" lists it when they are back");
     }
     try {
-      var where = new Destination(nodeOfGroup(claim), true, restoring::warn);
-      var _ = restoring.start(backups, from, store, claim.key(), where);
+      var where = new Destination(nodeOfGroup(claim), true, restorer::warn);
+      var _ = restorer.start(backups, from, store, claim.key(), where);
       started.add(claim);
     } catch (IOException | UserError | Refusal failed) {
       fail(claim, Causes.of(failed));
@@ -213,15 +215,15 @@ public final class MissingVolumes {
   }
 
   /** Reports data without a PersistentVolume. It was created after the backup, perhaps under a reused claim name. */
-  private void nameOrphans(Holdings holdings) {
+  private void reportOrphans(NodeInventories reports) {
     var known = client.list(PersistentVolume.TYPE, Selection.ALL).stream().map(PersistentVolume::name)
         .collect(Collectors.toSet());
-    holdings.copies().stream()
+    reports.copies().stream()
         .filter(each -> each.copy().role() == NodeCopy.Role.LIVE && !known.contains(each.copy().volume()))
         .forEach(each -> out.accept("No claim has the volume " + each.copy().volume() + ", of which " + each.text()));
   }
 
-  private static Optional<String> step(PersistentVolume volume) {
+  private static Optional<String> transferState(PersistentVolume volume) {
     return Transfer.of(volume).map(transfer -> transfer.id() + transfer.phase());
   }
 

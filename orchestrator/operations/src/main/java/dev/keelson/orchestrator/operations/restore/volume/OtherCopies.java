@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
  * Looks for data of a claim outside the place that its volume names. A restored store knows nothing of later moves, so
  * such data may be the newest. It may as well be stale, and only the administrator can tell.
  */
-record OtherCopies(LocalClaim claim, Holdings holdings) {
+record OtherCopies(LocalClaim claim, NodeInventories holdings) {
   /** Returns a message that says where newer data may be, and how to use it. */
-  Optional<String> doubt() {
+  Optional<String> newerDataWarning() {
     var copies = unexplained();
     if (copies.isEmpty()) {
       return lastHolder().map(node -> "its data was moved to node " + node + ", which does not respond; start it");
@@ -27,7 +27,7 @@ record OtherCopies(LocalClaim claim, Holdings holdings) {
   }
 
   /** Returns a message about a Ready node that may have the data, but failed to report. */
-  Optional<String> silence() {
+  Optional<String> queryFailure() {
     return holdings.failures().entrySet().stream()
         .filter(each -> each.getKey().equals(claim.node()) || !holdings.outdated().contains(each.getKey()))
         .findFirst().map(each -> "node " + each.getKey() + " is Ready and may have the data, but " + each.getValue());
@@ -37,14 +37,14 @@ record OtherCopies(LocalClaim claim, Holdings holdings) {
   private List<PlacedCopy> unexplained() {
     var volume = claim.volume();
     var history = RestoreHistory.of(volume);
-    var filling = Transfer.of(volume).map(last -> volume.name() + "." + last.id()).orElse("");
+    var incomingName = Transfer.of(volume).map(last -> volume.name() + "." + last.id()).orElse("");
     boolean isInPlace = holdings.has(claim);
     // On one node, the copy in place is always the one that was used last.
     return holdings.copies(volume.name()).stream().filter(each -> !isInPlace || !each.node().equals(claim.node()))
         .filter(each -> switch (each.copy().role()) {
           case LIVE, SEALED -> true;
           case SET_ASIDE -> !history.hasReplaced(each.copy());
-          case INCOMING -> !isInPlace && !each.copy().name().equals(filling);
+          case INCOMING -> !isInPlace && !each.copy().name().equals(incomingName);
         }).sorted(Comparator.comparing(each -> each.copy().role() == NodeCopy.Role.INCOMING)).toList();
   }
 

@@ -16,10 +16,10 @@ public record PlacedCopy(String node, NodeCopy copy) {
   String text() {
     return "node " + node + " has " + (copy.role() == NodeCopy.Role.INCOMING ? "a possibly incomplete copy" : "a copy")
         + (copy.path().isEmpty() ? "" : " in " + copy.path())
-        + (copy.bytes() < 0 ? "" : " (" + size(copy.bytes()) + ")");
+        + (copy.bytes() < 0 ? "" : " (" + formatSize(copy.bytes()) + ")");
   }
 
-  public static String size(long bytes) {
+  public static String formatSize(long bytes) {
     if (bytes < 1024) { // so that a little data does not look like none
       return bytes + " B";
     }

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.operations.backup.destination.Moment;
-import dev.keelson.orchestrator.volume.data.Audit;
+import dev.keelson.orchestrator.volume.data.BackupCopy;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
-import dev.keelson.orchestrator.volume.data.Copy;
-import dev.keelson.orchestrator.volume.data.Verdict;
+import dev.keelson.orchestrator.volume.data.CheckResult;
+import dev.keelson.orchestrator.volume.data.RepositoryHealth;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,9 +27,9 @@ final class PrunePlanTest {
   private static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
 
   /** The clock runs backwards. */
-  private static Copy copy(int revision, String node) {
-    return new Copy("" + revision, START.minusSeconds(revision).toString(), "/mnt", revision == 50 ? "other" : "me",
-        node, 1, revision == 10, revision, null);
+  private static BackupCopy copy(int revision, String node) {
+    return new BackupCopy("" + revision, START.minusSeconds(revision).toString(), "/mnt", revision == 50 ? "other"
+        : "me", node, 1, revision == 10, revision, null);
   }
 
   private static List<Moment> moments(String revisions) {
@@ -40,24 +40,25 @@ final class PrunePlanTest {
     return text.isEmpty() ? List.of() : List.of(text.split(" ", -1));
   }
 
-  private static BackupRecord record(List<Copy> copies) {
+  private static BackupRecord record(List<BackupCopy> copies) {
     return new BackupRecord("pv", "shop", "db", "", List.of(), false, Map.of(), copies);
   }
 
   /** @param intact by node */
-  private static Survey survey(List<Copy> copies, Map<String, String> intact) {
-    var verdicts = new TreeMap<String, Verdict>();
-    intact.forEach((node, ids) -> verdicts.put(node, new Verdict(words(ids), "", "", false)));
-    return new Survey(copies.stream().collect(Collectors.toMap(Copy::snapshot, Copy::node)), verdicts);
+  private static SnapshotChecks survey(List<BackupCopy> copies, Map<String, String> intact) {
+    var verdicts = new TreeMap<String, CheckResult>();
+    intact.forEach((node, ids) -> verdicts.put(node, new CheckResult(words(ids), "", "", false)));
+    return new SnapshotChecks(copies.stream().collect(Collectors.toMap(BackupCopy::snapshot, BackupCopy::node)),
+        verdicts);
   }
 
   private static VolumeBackups.Series series(List<Moment> retained) {
     return new VolumeBackups.Series("me", retained, Duration.ZERO);
   }
 
-  private static String outcome(List<Copy> copies, Map<String, String> intact, String reported, List<Moment> retained,
-      List<Moment> expired) {
-    var record = record(copies).withAudit("/mnt", _ -> new Audit(words(reported), "", "", 0));
+  private static String outcome(List<BackupCopy> copies, Map<String, String> intact, String reported,
+      List<Moment> retained, List<Moment> expired) {
+    var record = record(copies).withAudit("/mnt", _ -> new RepositoryHealth(words(reported), "", "", 0));
     var survey = survey(copies, intact);
     var all = Stream.concat(retained.stream(), expired.stream()).toList();
     return AuditPlan.of(record, survey, series(all), 0).isNews() ? "loss"
@@ -97,15 +98,17 @@ final class PrunePlanTest {
   @Test
   void a_corrupt_file_is_not_forgotten_while_its_repository_is_not_mounted() {
     var record = new BackupRecord("pv", "shop", "db", "", List.of(), false, Map.of(), List.of(copy(60, "a")))
-        .withAudit("/mnt", _ -> new Audit(List.of("60"), "corrupt", "3/9", 0));
-    var survey = new Survey(Map.of("60", "a"), Map.of("a", new Verdict(List.of(), "has vanished", "", false)));
+        .withAudit("/mnt", _ -> new RepositoryHealth(List.of("60"), "corrupt", "3/9", 0));
+    var survey = new SnapshotChecks(Map.of("60", "a"),
+        Map.of("a", new CheckResult(List.of(), "has vanished", "", false)));
     assertEquals("3/9", AuditPlan.of(record, survey, series(moments("70")), 0).audit().reread());
   }
 
   @Test
   void copies_of_earlier_releases_go_by_their_time() {
     var copies = Stream.of(60, 40, 20)
-        .map(time -> new Copy("" + time, START.plusSeconds(time).toString(), "/mnt", "me", "a", 1, false)).toList();
+        .map(time -> new BackupCopy("" + time, START.plusSeconds(time).toString(), "/mnt", "me", "a", 1, false))
+        .toList();
     var retained = List.of(new Moment(START.plusSeconds(40), 5));
     assertEquals("20", outcome(copies, Map.of("a", "60 40 20"), "", retained, List.of()));
   }

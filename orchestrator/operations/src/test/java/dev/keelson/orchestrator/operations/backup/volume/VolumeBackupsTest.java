@@ -24,15 +24,15 @@ import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
 import dev.keelson.orchestrator.value.RecordJson;
-import dev.keelson.orchestrator.volume.data.Audit;
+import dev.keelson.orchestrator.volume.data.BackupCopy;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
-import dev.keelson.orchestrator.volume.data.Copy;
-import dev.keelson.orchestrator.volume.data.Handling;
-import dev.keelson.orchestrator.volume.data.Item;
+import dev.keelson.orchestrator.volume.data.CheckResult;
 import dev.keelson.orchestrator.volume.data.Job;
+import dev.keelson.orchestrator.volume.data.JobItem;
 import dev.keelson.orchestrator.volume.data.JobState;
+import dev.keelson.orchestrator.volume.data.RepositoryHealth;
+import dev.keelson.orchestrator.volume.data.RepositoryOptions;
 import dev.keelson.orchestrator.volume.data.Transfer;
-import dev.keelson.orchestrator.volume.data.Verdict;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,16 +67,16 @@ final class VolumeBackupsTest implements Transport {
   private long revision = 1;
 
   @Override
-  public Answer send(Request request) {
+  public Response send(Request request) {
     var path = request.target().replaceFirst("\\?.*", "");
     if (request.target().contains("?limit")) {
       var list = Yaml.object("{items: [], metadata: {resourceVersion: '" + revision + "'}}");
       objects.entrySet().stream().filter(each -> each.getKey().matches(path + "/[^/]+"))
           .forEach(each -> list.withArrayProperty("items").add(each.getValue()));
-      return new Answer(200, list);
+      return new Response(200, list);
     }
     if (request.method().equals("GET")) {
-      return new Answer(objects.containsKey(path) ? 200 : 404,
+      return new Response(objects.containsKey(path) ? 200 : 404,
           objects.getOrDefault(path, Yaml.object("{kind: Status, code: 404, reason: NotFound}")));
     }
     var body = Yaml.object(new String(request.body(), StandardCharsets.UTF_8));
@@ -84,21 +84,21 @@ final class VolumeBackupsTest implements Transport {
       jobs.add(RecordJson.read(body, Job.class));
       var results = new TreeMap<>(Map.of("mountPoint", mountPoint));
       jobs.getLast().items().forEach(item -> results.put(item.volume(), result(item)));
-      return new Answer(200, RecordJson.write(new JobState(outcome, message, results)));
+      return new Response(200, RecordJson.write(new JobState(outcome, message, results)));
     }
     revision++;
     ApiObject.of(body).editMetadata().setNamespace("kube-system");
     objects.put(request.method().equals("PUT") ? path : path + "/" + ApiObject.of(body).name(), body);
-    return new Answer(200, body);
+    return new Response(200, body);
   }
 
-  private String result(Item item) {
-    return jobs.getLast().kind() == Job.Kind.BACKUP ? "%08d".formatted(jobs.size()) : RecordJson.write(new Verdict(
+  private String result(JobItem item) {
+    return jobs.getLast().kind() == Job.Kind.BACKUP ? "%08d".formatted(jobs.size()) : RecordJson.write(new CheckResult(
         item.snapshots().stream().filter(id -> !gone.contains(id)).toList(), "", reread, false)).toString();
   }
 
   @Override
-  public Flow open(Request request) {
+  public StreamingResponse open(Request request) {
     throw new UnsupportedOperationException();
   }
 
@@ -143,7 +143,7 @@ final class VolumeBackupsTest implements Transport {
 
   private Optional<String> copy(String choices, Instant since) throws InterruptedException {
     now = now.plusSeconds(10);
-    return new Copier(client, settings(choices), new VolumeBackups.Round("me", "attempt", new Moment(since, 0)),
+    return new Copier(client, settings(choices), new VolumeBackups.CopyRequest("me", "attempt", new Moment(since, 0)),
         () -> now, _ -> { }).run();
   }
 
@@ -246,14 +246,15 @@ final class VolumeBackupsTest implements Transport {
     assertEquals(0, prune().deleted());
     assertTrue(copy("all", Instant.MAX).orElseThrow().contains("is being moved"));
 
-    var cleaningUp = Transfer.begin("t", new Transfer.Move(), "n2", "n1", "1").in(Transfer.Phase.RELEASING);
+    var cleaningUp = Transfer.begin("t", new Transfer.Move(), "n2", "n1", "1").inPhase(Transfer.Phase.RELEASING);
     put("persistentvolumes", cleaningUp.annotate(volume).tree());
     outcome = JobState.State.FAILED;
     assertEquals(0, prune().deleted());
     assertTrue(copy("all", Instant.MAX).orElseThrow().endsWith("the disk is full"));
     outcome = JobState.State.DONE;
     assertEquals(1, prune().deleted());
-    assertEquals(new Copy("00000002", START.plusSeconds(20).toString(), "/mnt", "me", "n1", 1 << 30, false, 3, null),
+    assertEquals(new BackupCopy("00000002", START.plusSeconds(20).toString(), "/mnt", "me", "n1",
+        1 << 30, false, 3, null),
         record().copies().getFirst());
     assertEquals(1, record().copies().size());
   }
@@ -296,7 +297,7 @@ final class VolumeBackupsTest implements Transport {
     assertThrows(UserError.class, () -> verifier.run(manifest(), saved, Verifier.Depth.READ));
     assertEquals(List.of("00000001"), record().audit("/mnt").lost());
     copy("all", Instant.MAX);
-    assertEquals(new Handling(List.of("00000001"), "attempt", "7/256", true),
+    assertEquals(new RepositoryOptions(List.of("00000001"), "attempt", "7/256", true),
         jobs.getLast().items().getFirst().handling());
   }
 
@@ -316,7 +317,7 @@ final class VolumeBackupsTest implements Transport {
     claim("a", "n1", "");
     outcome = JobState.State.RUNNING;
     var all = settings("all");
-    var round = new VolumeBackups.Round("me", "", Moment.END);
+    var round = new VolumeBackups.CopyRequest("me", "", Moment.END);
     var settings = new VolumeSettings(all.choices(), all.base(), all.s3(), Duration.ofNanos(1));
     assertTrue(new Copier(client, settings, round, () -> now, _ -> { }).run().orElseThrow()
         .contains("raise --backup-volumes-timeout"));
@@ -328,7 +329,7 @@ final class VolumeBackupsTest implements Transport {
     var volume = claim("a", "n1", "");
     copy("all", Instant.MAX);
     var catalog = new Catalog(client);
-    catalog.add(volume, Map.of(), new Copy("0000000b", now.toString(), "/mnt", "other", "n1", 1, false));
+    catalog.add(volume, Map.of(), new BackupCopy("0000000b", now.toString(), "/mnt", "other", "n1", 1, false));
     var saved = new SavedVolumes(List.of(record()), Set.of("pv-a"), Optional.empty());
     catalog.remove("pv-a", Set.of("0000000b"));
     gone.add("0000000b");
@@ -354,7 +355,7 @@ final class VolumeBackupsTest implements Transport {
     node("n1");
     var volume = claim("a", "n1", "");
     var _ = new Catalog(client).password("pv-a");
-    new Catalog(client).add(volume, Map.of(), new Copy("0000000b", now.toString(), "/old", "me", "n1", 1, false));
+    new Catalog(client).add(volume, Map.of(), new BackupCopy("0000000b", now.toString(), "/old", "me", "n1", 1, false));
     copy("all", Instant.MAX);
     assertEquals(List.of("0000000b"), jobs.getLast().items().getFirst().handling().elsewhere());
     put("namespaces/kube-system/configmaps", Yaml.object("{metadata: {name: keelson-volume-pv-a}, data: {record: x}}"));
@@ -373,7 +374,7 @@ final class VolumeBackupsTest implements Transport {
     prune();
     outcome = JobState.State.DONE;
     copy("all", Instant.MAX);
-    assertEquals(Audit.NONE.notChecked(cause, !isUpgraded), record().audit("/mnt"));
+    assertEquals(RepositoryHealth.NONE.notChecked(cause, !isUpgraded), record().audit("/mnt"));
     prune();
     assertEquals("", record().audit("/mnt").unchecked());
   }
@@ -404,7 +405,7 @@ final class VolumeBackupsTest implements Transport {
 
     var all = settings("all");
     var other = new VolumeSettings(all.choices(), "/other", all.s3(), all.timeout());
-    new Copier(client, other, new VolumeBackups.Round("other", "", Moment.END), () -> now, _ -> { }).run();
+    new Copier(client, other, new VolumeBackups.CopyRequest("other", "", Moment.END), () -> now, _ -> { }).run();
     var read = jobs.getLast().items().getFirst().handling().read();
     new Checker(client, other, new VolumeBackups.Series("other", List.of(), Duration.ofHours(6)), _ -> { }).run();
     assertTrue(status().contains(finding), this::status);

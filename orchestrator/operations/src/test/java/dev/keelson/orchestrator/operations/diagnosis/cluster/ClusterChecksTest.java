@@ -10,8 +10,8 @@ import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
+import dev.keelson.orchestrator.volume.data.BackupCopy;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
-import dev.keelson.orchestrator.volume.data.Copy;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DynamicTest;
@@ -78,7 +78,7 @@ final class ClusterChecksTest {
         + " lastTimestamp: '2026-01-01T11:30:00Z', message: 'it lacks the data of a/b, shop/data: disk full'");
     var catalog = global("ConfigMap", "keelson-volume-pv, namespace: kube-system", "data: {record: '"
         + RecordJson.write(new BackupRecord("pv", "shop", "data", "", List.of(), false, Map.of(),
-            List.of(new Copy("0123abcd", "2026-01-01T11:40:00Z", "", "", "n1", 1, false)))) + "'}");
+            List.of(new BackupCopy("0123abcd", "2026-01-01T11:40:00Z", "", "", "n1", 1, false)))) + "'}");
     return List.of(
         local.none("healthy", bound, volume, node),
         local.gives("VolumeNodeLost .* no longer exists.* restore shop/data", bound, volume),

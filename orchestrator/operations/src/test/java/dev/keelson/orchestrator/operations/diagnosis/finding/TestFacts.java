@@ -70,7 +70,7 @@ public final class TestFacts implements Source {
   }
 
   public Diagnosis diagnose(List<? extends Check<?>> checks, Scope scope) {
-    return new Survey(checks).run(facts(), scope, List.of(), () -> false);
+    return new CheckRunner(checks).run(facts(), scope, List.of(), () -> false);
   }
 
   /** What a user sees for the whole cluster. Fails if a check throws. */
@@ -89,7 +89,7 @@ public final class TestFacts implements Source {
   }
 
   @Override
-  public boolean allows(Source.Attempt attempt) {
+  public boolean allows(Source.ReadRequest attempt) {
     return !forbidden.contains(attempt.type());
   }
 

@@ -14,7 +14,7 @@ import static dev.keelson.orchestrator.operations.diagnosis.workload.Given.waiti
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.orchestrator.operations.diagnosis.finding.Look;
+import dev.keelson.orchestrator.operations.diagnosis.finding.ConsoleTab;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Ref;
 import dev.keelson.orchestrator.operations.diagnosis.finding.TestFacts;
 import dev.keelson.orchestrator.types.core.v1.Node;
@@ -175,10 +175,10 @@ final class PodCheckTest {
   void an_oom_kill_leads_to_the_limit_and_a_crash_to_the_logs_of_the_failed_run() {
     var pod = Ref.of(Pod.TYPE, "shop", "p");
     var killed = only(pod(LIMIT, "", crashing(OOM)));
-    assertEquals(Look.yaml(pod), killed.look());
+    assertEquals(ConsoleTab.yaml(pod), killed.look());
     assertEquals("Make it use less memory, or raise the limit by editing and replacing the pod.", killed.remedy());
-    assertEquals(Look.logs(pod, "c", false), only(pod("", "", crashing("exitCode: 1"))).look());
-    assertEquals(Look.logs(pod, "c", true), only(pod("", "", restarted(2, 1, 1, "exitCode: 1"))).look());
+    assertEquals(ConsoleTab.logs(pod, "c", false), only(pod("", "", crashing("exitCode: 1"))).look());
+    assertEquals(ConsoleTab.logs(pod, "c", true), only(pod("", "", restarted(2, 1, 1, "exitCode: 1"))).look());
   }
 
   @Test

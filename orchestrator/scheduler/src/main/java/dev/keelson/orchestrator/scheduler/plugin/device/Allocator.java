@@ -61,14 +61,15 @@ final class Allocator {
     this.claims = claims;
     var classes = objects.classes();
     for (int i = 0; i < claims.size(); i++) {
-      long least = 0;
+      long minDevices = 0;
       for (var request : claims.get(i).spec().devices().requests()) {
         var alternatives = Request.alternatives(request, classes);
         needs.add(new Need(i, alternatives));
-        least += alternatives.stream().mapToLong(each -> Math.min(each.count(), Integer.MAX_VALUE)).min().orElseThrow();
+        minDevices += alternatives.stream().mapToLong(each -> Math.min(each.count(), Integer.MAX_VALUE)).min()
+            .orElseThrow();
       }
-      if (least > RESULTS_MAX) {
-        throw new Unallocatable("claim " + claims.get(i).name() + ": number of requested devices " + least
+      if (minDevices > RESULTS_MAX) {
+        throw new Unallocatable("claim " + claims.get(i).name() + ": number of requested devices " + minDevices
             + " exceeds the claim limit of " + RESULTS_MAX);
       }
     }
@@ -86,7 +87,7 @@ final class Allocator {
    *
    * @throws Unallocatable if that cannot be decided
    */
-  Optional<List<List<Pick>>> on(NodeFacts node) {
+  Optional<List<List<Pick>>> allocateOn(NodeFacts node) {
     var search = new Search(node);
     try {
       if (search.hasEnough() && search.satisfy(0)) {
@@ -117,18 +118,18 @@ final class Allocator {
     Search(NodeFacts node) {
       this.node = node;
       this.devices = inventory.on(node);
-      this.open = devices.stream().filter(usage::isOpen).collect(Collectors.toSet());
+      this.open = devices.stream().filter(usage::isAvailable).collect(Collectors.toSet());
     }
 
     /** Whether there may be enough devices. Avoids a full search when several requests compete for too few. */
     boolean hasEnough() {
-      var plain = needs.stream().map(Need::alternatives).filter(all -> all.size() == 1).map(List::getFirst)
+      var simple = needs.stream().map(Need::alternatives).filter(all -> all.size() == 1).map(List::getFirst)
           .filter(request -> !request.isAdmin() && !request.isForAll()).toList();
-      var suitable = plain.stream().flatMap(request -> candidates(request).picks().stream()).map(Pick::device)
+      var suitable = simple.stream().flatMap(request -> candidates(request).picks().stream()).map(Pick::device)
           .collect(Collectors.toSet());
-      return suitable.size() >= plain.stream().mapToLong(Request::count).sum()
+      return suitable.size() >= simple.stream().mapToLong(Request::count).sum()
           || suitable.stream().anyMatch(PoolDevice::isShareable)
-          || plain.stream().anyMatch(request -> candidates(request).failure().isPresent());
+          || simple.stream().anyMatch(request -> candidates(request).failure().isPresent());
     }
 
     /** Satisfies this need and all later ones, or leaves everything as it was. */
@@ -163,7 +164,7 @@ final class Allocator {
       for (int i = from; i + missing <= candidates.size(); i++) {
         step();
         var pick = candidates.get(i);
-        if (isFree(pick) && pick.goesWith(picks, constraints)) {
+        if (isFree(pick) && pick.isCompatibleWith(picks, constraints)) {
           take(picks, pick);
           if (choose(index, candidates, i + 1, missing - 1)) {
             return true;
@@ -189,7 +190,7 @@ final class Allocator {
 
     private boolean isFree(Pick pick) {
       return pick.request().tolerates(pick.device()) && (pick.request().isAdmin()
-          || (usage.isOpen(pick.device()) && usage.hasRoom(pick.device(), pick.consumed())));
+          || (usage.isAvailable(pick.device()) && usage.hasRoom(pick.device(), pick.consumed())));
     }
 
     private void take(List<Pick> picks, Pick pick) {
@@ -203,7 +204,7 @@ final class Allocator {
       while (picks.size() > size) {
         var pick = picks.removeLast();
         if (!pick.request().isAdmin()) {
-          usage.giveBack(pick.device().id(), pick.consumed());
+          usage.release(pick.device().id(), pick.consumed());
         }
       }
     }

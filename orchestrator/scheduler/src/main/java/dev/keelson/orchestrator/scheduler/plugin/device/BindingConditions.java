@@ -13,14 +13,14 @@ public enum BindingConditions {
   public static BindingConditions of(ResourceClaim claim) {
     var state = MET;
     for (var result : claim.status().allocation().devices().results()) {
-      var holding = claim.status().devices().stream()
+      var trueConditions = claim.status().devices().stream()
           .filter(device -> DeviceId.of(device).equals(DeviceId.of(result))
               && device.shareID().equals(result.shareID()))
           .flatMap(device -> device.conditions().stream()).filter(Condition::isTrue).map(Condition::type).toList();
-      if (result.bindingFailureConditions().stream().anyMatch(holding::contains)) {
+      if (result.bindingFailureConditions().stream().anyMatch(trueConditions::contains)) {
         return FAILED;
       }
-      if (!result.bindingConditions().stream().allMatch(holding::contains)) {
+      if (!result.bindingConditions().stream().allMatch(trueConditions::contains)) {
         state = PENDING;
       }
     }

@@ -31,29 +31,29 @@ public record DynamicResources(Duration filterTimeout, Duration bindingTimeout) 
   }
 
   /** Whether the plugin reads claims, slices or classes for this pod. */
-  public static boolean concerns(PodInfo pod) {
+  public static boolean appliesTo(PodInfo pod) {
     return !pod.demand().devices().isEmpty() || !pod.demand().requests().extended().isEmpty();
   }
 
   @Override
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
-    var objects = concerns(pod) ? snapshot.cluster().devices().orElse(null) : null;
+    var objects = appliesTo(pod) ? snapshot.cluster().devices().orElse(null) : null;
     if (objects == null || (pod.demand().devices().isEmpty() && ExtendedClaim.classes(pod, objects).isEmpty())) {
       return new Preparation.Skip();
     }
     try {
       var claims = PodClaims.byNode(pod, objects, filterTimeout);
       return new Preparation.PerNode(node -> objection(claims, node.facts()).map(FilterFailure::unresolvable));
-    } catch (Unallocatable waits) {
-      return new Preparation.Refuse(waits.reason());
+    } catch (Unallocatable unallocatable) {
+      return new Preparation.Refuse(unallocatable.reason());
     }
   }
 
   private static Optional<String> objection(Function<NodeFacts, PodClaims> claims, NodeFacts node) {
     try {
       return claims.apply(node).objection(node);
-    } catch (Unallocatable waits) {
-      return Optional.of(waits.reason());
+    } catch (Unallocatable unallocatable) {
+      return Optional.of(unallocatable.reason());
     }
   }
 
@@ -77,12 +77,12 @@ public record DynamicResources(Duration filterTimeout, Duration bindingTimeout) 
     try {
       var claims = objects == null ? null : new PodClaims(pod, objects, filterTimeout);
       if (claims == null || !claims.hasAlternatives()) {
-        return Scores.noOpinion();
+        return Scores.skip();
       }
-      return Scores.stretchReversed(
+      return Scores.normalizeReversed(
           Scores.each(feasible, node -> claims.ranks(node.facts()).orElse(Allocator.RESULTS_MAX)));
     } catch (Unallocatable _) {
-      return Scores.noOpinion();
+      return Scores.skip();
     }
   }
 }

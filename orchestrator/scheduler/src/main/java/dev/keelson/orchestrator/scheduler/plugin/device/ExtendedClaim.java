@@ -71,7 +71,7 @@ public record ExtendedClaim(ResourceClaim object, ListView<ContainerExtendedReso
         map(item, name, mappings);
       }
     }
-    describe(object, pod, Integer.toHexString((pod.uid() + requests.json() + mappings.json()).hashCode()));
+    putMetadata(object, pod, Integer.toHexString((pod.uid() + requests.json() + mappings.json()).hashCode()));
     return Optional.of(new ExtendedClaim(object, mappings));
   }
 
@@ -92,7 +92,7 @@ public record ExtendedClaim(ResourceClaim object, ListView<ContainerExtendedReso
         .setResourceName(item.resource()).setRequestName(request));
   }
 
-  private static void describe(ResourceClaim claim, PodInfo pod, String hash) {
+  private static void putMetadata(ResourceClaim claim, PodInfo pod, String hash) {
     var podName = pod.id().name();
     var prefix = podName.substring(0, Math.min(podName.length(), POD_NAME_MAX)).replaceFirst("\\.$", "");
     var metadata = claim.editMetadata().setNamespace(pod.id().namespace())

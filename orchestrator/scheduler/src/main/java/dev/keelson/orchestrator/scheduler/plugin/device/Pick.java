@@ -28,8 +28,9 @@ record Pick(Request request, PoolDevice device, Map<String, Quantity> consumed) 
     for (var capacity : capacities.entrySet()) {
       var total = capacity.getValue().value();
       var policy = capacity.getValue().requestPolicy();
-      var asked = wanted.find(capacity.getKey());
-      var amount = asked.isEmpty() ? Optional.of(policy.defaultValue().orElse(total)) : roundedUp(asked.get(), policy);
+      var requested = wanted.find(capacity.getKey());
+      var amount = requested.isEmpty() ? Optional.of(policy.defaultValue().orElse(total))
+          : roundedUp(requested.get(), policy);
       if (amount.isEmpty() || amount.get().compareTo(total) > 0) {
         return Optional.empty();
       }
@@ -39,21 +40,22 @@ record Pick(Request request, PoolDevice device, Map<String, Quantity> consumed) 
   }
 
   /** The least amount that the policy allows and that covers the request. */
-  private static Optional<Quantity> roundedUp(Quantity asked, CapacityRequestPolicy policy) {
+  private static Optional<Quantity> roundedUp(Quantity requested, CapacityRequestPolicy policy) {
     if (!policy.validValues().isEmpty()) {
-      return policy.validValues().stream().filter(value -> value.compareTo(asked) >= 0).min(Comparator.naturalOrder());
+      return policy.validValues().stream().filter(value -> value.compareTo(requested) >= 0)
+          .min(Comparator.naturalOrder());
     }
     var range = policy.validRange();
     var min = range.min().orElse(Quantity.ZERO);
-    var amount = asked.compareTo(min) <= 0 ? min : range.step().map(Quantity::amount)
+    var amount = requested.compareTo(min) <= 0 ? min : range.step().map(Quantity::amount)
         .filter(step -> step.signum() > 0)
-        .map(step -> asked.minus(min).amount().divide(step, 0, RoundingMode.UP).multiply(step).add(min.amount()))
-        .map(sum -> new Quantity(sum, asked.form())).orElse(asked);
+        .map(step -> requested.minus(min).amount().divide(step, 0, RoundingMode.UP).multiply(step).add(min.amount()))
+        .map(sum -> new Quantity(sum, requested.form())).orElse(requested);
     return Optional.of(amount).filter(_ -> amount.compareTo(range.max().orElse(amount)) <= 0);
   }
 
   /** Whether the claim's constraints allow this device beside those that the claim has already. */
-  boolean goesWith(List<Pick> others, List<DeviceConstraint> constraints) {
+  boolean isCompatibleWith(List<Pick> others, List<DeviceConstraint> constraints) {
     if (!device.isShareable() && others.stream().anyMatch(other -> other.device.id().equals(device.id()))) {
       return false;
     }

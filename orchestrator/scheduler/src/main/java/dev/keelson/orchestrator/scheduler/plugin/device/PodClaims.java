@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.scheduler.plugin.device;
 import dev.keelson.orchestrator.scheduler.snapshot.PodDemand;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects;
-import dev.keelson.orchestrator.scheduler.snapshot.device.Reach;
+import dev.keelson.orchestrator.scheduler.snapshot.device.NodeScope;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
 import dev.keelson.orchestrator.types.resource.v1.AllocationResult;
 import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
@@ -34,7 +34,7 @@ public final class PodClaims {
   /** A claim to reserve for the pod, with the allocation to write unless it already has one. */
   public record Reservation(ResourceClaim claim, Optional<AllocationResult> allocation) {}
 
-  private record Allocated(ResourceClaim claim, Reach reach, boolean failed) {
+  private record Allocated(ResourceClaim claim, NodeScope reach, boolean failed) {
     boolean isAvailableOn(NodeFacts node) {
       return !failed && reach.includes(node);
     }
@@ -57,7 +57,7 @@ public final class PodClaims {
         if (status.reservedFor().size() >= RESERVED_MAX && !isReservedFor(claim, pod)) {
           throw new Unallocatable("resourceclaim in use");
         }
-        allocated.add(new Allocated(claim, Reach.of(Optional.empty(), status.allocation().nodeSelector()),
+        allocated.add(new Allocated(claim, NodeScope.of(Optional.empty(), status.allocation().nodeSelector()),
             BindingConditions.of(claim) == BindingConditions.FAILED));
       } else if (objects.isBeingAllocated(claim)) {
         throw new Unallocatable("resource claim " + pod.id().namespace() + "/" + wanted.name()
@@ -133,7 +133,7 @@ public final class PodClaims {
    *
    * @param nodes the nodes that passed the filters before this plugin
    */
-  public static Optional<ResourceClaim> inTheWay(PodInfo pod, DeviceObjects objects, List<NodeFacts> nodes) {
+  public static Optional<ResourceClaim> claimToDeallocate(PodInfo pod, DeviceObjects objects, List<NodeFacts> nodes) {
     try {
       var claims = byNode(pod, objects, Duration.ZERO);
       return nodes.stream().flatMap(node -> claims.apply(node).allocated.stream()
@@ -149,7 +149,7 @@ public final class PodClaims {
   }
 
   private Optional<List<List<Pick>>> picks(NodeFacts node) {
-    return allocator.isEmpty() ? Optional.of(List.of()) : allocator.get().on(node);
+    return allocator.isEmpty() ? Optional.of(List.of()) : allocator.get().allocateOn(node);
   }
 
   Optional<String> objection(NodeFacts node) {

@@ -21,9 +21,9 @@ import java.util.Set;
 
 /** Checks and scores nodes by a pod's nodeSelector and nodeAffinity, and those of the profile. */
 public final class NodeAffinity implements Filter, Score {
-  private static final Optional<FilterFailure> OTHER =
+  private static final Optional<FilterFailure> MISMATCH =
       Optional.of(FilterFailure.unresolvable("node(s) didn't match Pod's node affinity/selector"));
-  private static final Optional<FilterFailure> OTHER_BY_PROFILE =
+  private static final Optional<FilterFailure> PROFILE_MISMATCH =
       Optional.of(FilterFailure.unresolvable("node(s) didn't match scheduler-enforced node affinity"));
 
   private final NodeAffinityTerms added;
@@ -51,9 +51,9 @@ public final class NodeAffinity implements Filter, Score {
 
   private Optional<FilterFailure> objection(NodeAffinityTerms constraints, NodeFacts node) {
     if (!added.allow(node)) {
-      return OTHER_BY_PROFILE;
+      return PROFILE_MISMATCH;
     }
-    return constraints.allow(node) ? Optional.empty() : OTHER;
+    return constraints.allow(node) ? Optional.empty() : MISMATCH;
   }
 
   /** Returns the node names that the affinity requires, as for DaemonSet pods. Other nodes need no check. */
@@ -90,7 +90,7 @@ public final class NodeAffinity implements Filter, Score {
   public long[] of(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
     var preferred = pod.constraints().nodes().preferred();
     if (preferred.isEmpty() && added.preferred().isEmpty()) {
-      return Scores.noOpinion();
+      return Scores.skip();
     }
     return Scores.normalize(Scores.each(feasible,
         node -> weight(preferred, node.facts()) + weight(added.preferred(), node.facts())));

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** Accepts only the node that a pod names. */
 public final class NodeName implements Filter {
-  private static final Optional<FilterFailure> OTHER =
+  private static final Optional<FilterFailure> MISMATCH =
       Optional.of(FilterFailure.unresolvable("node(s) didn't match the requested node name"));
 
   @Override
@@ -23,7 +23,7 @@ public final class NodeName implements Filter {
     var wanted = pod.placement().node();
     return wanted.isEmpty()
         ? new Preparation.Skip()
-        : new Preparation.PerNode(node -> node.name().equals(wanted) ? Optional.empty() : OTHER);
+        : new Preparation.PerNode(node -> node.name().equals(wanted) ? Optional.empty() : MISMATCH);
   }
 
   @Override

@@ -51,8 +51,8 @@ public final class TaintToleration implements Filter, Score {
   /** Prefers the nodes with the fewest untolerated PreferNoSchedule taints. */
   @Override
   public long[] of(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
-    var tolerations = pod.constraints().tolerations().stream().filter(Toleration::isOfPreferences).toList();
-    return Scores.stretchReversed(Scores.each(feasible, node -> untoleratedCount(node.facts(), tolerations)));
+    var tolerations = pod.constraints().tolerations().stream().filter(Toleration::coversPreferNoSchedule).toList();
+    return Scores.normalizeReversed(Scores.each(feasible, node -> untoleratedCount(node.facts(), tolerations)));
   }
 
   private static long untoleratedCount(NodeFacts node, List<Toleration> tolerations) {

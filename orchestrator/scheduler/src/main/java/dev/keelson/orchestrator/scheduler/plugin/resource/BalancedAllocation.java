@@ -27,22 +27,22 @@ public final class BalancedAllocation implements Score {
   public long[] of(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
     var requests = pod.demand().requests();
     return resources.stream().allMatch(resource -> requests.amount(resource.name()) == 0)
-        ? Scores.noOpinion()
+        ? Scores.skip()
         : Scores.each(feasible, node -> score(requests, node));
   }
 
   /** Returns 100 minus the standard deviation of the resources' utilization, in percent. */
-  private long score(Resources asked, NodeInfo node) {
+  private long score(Resources podRequests, NodeInfo node) {
     var fractions = new double[resources.size()];
     var count = 0;
     for (var resource : resources) {
       var all = node.facts().allocatable().amount(resource.name());
       if (all > 0) {
-        var used = node.requested().amount(resource.name()) + asked.amount(resource.name());
+        var used = node.requested().amount(resource.name()) + podRequests.amount(resource.name());
         fractions[count++] = Math.min(1, (double) used / all);
       }
     }
-    return (long) ((1 - deviation(fractions, count)) * Score.BEST);
+    return (long) ((1 - deviation(fractions, count)) * Score.MAX_SCORE);
   }
 
   private static double deviation(double[] fractions, int count) {

@@ -10,25 +10,25 @@ public sealed interface FitScore {
   List<WeightedResource> resources();
 
   /** Scores one resource from 0 to 100. */
-  long of(long used, long all);
+  long of(long used, long capacity);
 
   record LeastAllocated(List<WeightedResource> resources) implements FitScore {
     @Override
-    public long of(long used, long all) {
-      return used > all ? 0 : (all - used) * Score.BEST / all;
+    public long of(long used, long capacity) {
+      return used > capacity ? 0 : (capacity - used) * Score.MAX_SCORE / capacity;
     }
   }
 
   record MostAllocated(List<WeightedResource> resources) implements FitScore {
     @Override
-    public long of(long used, long all) {
-      return Math.min(used, all) * Score.BEST / all;
+    public long of(long used, long capacity) {
+      return Math.min(used, capacity) * Score.MAX_SCORE / capacity;
     }
   }
 
   /** A piecewise linear function from utilization in percent to a score of 0 to 10, which is scaled to 100. */
   record RequestedToCapacityRatio(List<WeightedResource> resources, List<Point> shape) implements FitScore {
-    private static final long SCALE = Score.BEST / 10;
+    private static final long SCALE = Score.MAX_SCORE / 10;
 
     public record Point(long utilizationPercent, long score) {}
 
@@ -38,11 +38,11 @@ public sealed interface FitScore {
     }
 
     @Override
-    public long of(long used, long all) {
-      return line(used > all ? 100 : used * 100 / all);
+    public long of(long used, long capacity) {
+      return interpolate(used > capacity ? 100 : used * 100 / capacity);
     }
 
-    private long line(long percent) {
+    private long interpolate(long percent) {
       for (var i = 0; i < shape.size(); i++) {
         var right = shape.get(i);
         if (percent <= right.utilizationPercent()) {
@@ -69,13 +69,13 @@ public sealed interface FitScore {
     var weights = 0L;
     for (var resource : resources()) {
       var name = resource.name();
-      var all = node.facts().allocatable().amount(name);
-      var asked = demand.scoring().amount(name);
-      if (all == 0 || (asked == 0 && name.indexOf('/') >= 0)) {
+      var capacity = node.facts().allocatable().amount(name);
+      var podRequest = demand.scoring().amount(name);
+      if (capacity == 0 || (podRequest == 0 && name.indexOf('/') >= 0)) {
         // Skip resources that the node lacks, and extended ones that the pod does not request.
         continue;
       }
-      var score = of(node.scoring().amount(name) + asked, all);
+      var score = of(node.scoring().amount(name) + podRequest, capacity);
       if (!isShaped() || score > 0) {
         sum += score * resource.weight();
         weights += resource.weight();

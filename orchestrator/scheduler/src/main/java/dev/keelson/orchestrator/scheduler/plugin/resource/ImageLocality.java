@@ -15,8 +15,8 @@ public final class ImageLocality implements Score {
   private static final long MIB = 1 << 20;
 
   /** Smaller images do not count (kube-scheduler's thresholds). */
-  private static final long LEAST_BYTES = 23 * MIB;
-  private static final long MOST_BYTES_PER_CONTAINER = 1_000 * MIB;
+  private static final long MIN_BYTES = 23 * MIB;
+  private static final long MAX_BYTES_PER_CONTAINER = 1_000 * MIB;
 
   @Override
   public String name() {
@@ -28,7 +28,7 @@ public final class ImageLocality implements Score {
     var images = pod.demand().images();
     var nodesHaving = nodesHaving(images, snapshot);
     return nodesHaving.isEmpty()
-        ? Scores.noOpinion()
+        ? Scores.skip()
         : Scores.each(feasible, node -> score(images, node, nodesHaving, snapshot.size()));
   }
 
@@ -50,8 +50,8 @@ public final class ImageLocality implements Score {
       var size = node.facts().imageBytes().get(image);
       bytes += size == null ? 0 : (long) (size * ((double) nodesHaving.getOrDefault(image, 0) / nodes));
     }
-    var most = MOST_BYTES_PER_CONTAINER * images.size();
-    var counted = Math.clamp(bytes, LEAST_BYTES, most);
-    return Score.BEST * (counted - LEAST_BYTES) / (most - LEAST_BYTES);
+    var maxBytes = MAX_BYTES_PER_CONTAINER * images.size();
+    var counted = Math.clamp(bytes, MIN_BYTES, maxBytes);
+    return Score.MAX_SCORE * (counted - MIN_BYTES) / (maxBytes - MIN_BYTES);
   }
 }

@@ -38,20 +38,20 @@ public final class NodeResourcesFit implements Filter, Score {
   @Override
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     var requests = pod.demand().requests();
-    var ofClasses = requests.extended().isEmpty() ? Set.<String>of() : snapshot.cluster().devices()
+    var viaClaims = requests.extended().isEmpty() ? Set.<String>of() : snapshot.cluster().devices()
         .map(objects -> ClassResources.among(requests.extended().keySet(), objects).keySet()).orElse(Set.of());
-    return new Preparation.PerNode(node -> objection(requests, node, ofClasses));
+    return new Preparation.PerNode(node -> objection(requests, node, viaClaims));
   }
 
-  /** @param ofClasses the resources that a ResourceClaim provides on a node that has none of them */
-  private Optional<FilterFailure> objection(Resources asked, NodeInfo node, Set<String> ofClasses) {
-    var all = node.facts().allocatable();
+  /** @param viaClaims the resources that a ResourceClaim provides on a node that has none of them */
+  private Optional<FilterFailure> objection(Resources wanted, NodeInfo node, Set<String> viaClaims) {
+    var capacity = node.facts().allocatable();
     var taken = node.requested();
     // The fast path, which allocates nothing.
-    if (node.pods().size() < node.facts().podsMax() && asked.extended().isEmpty()
-        && fits(asked.milliCpu(), taken.milliCpu(), all.milliCpu())
-        && fits(asked.memoryBytes(), taken.memoryBytes(), all.memoryBytes())
-        && fits(asked.ephemeralBytes(), taken.ephemeralBytes(), all.ephemeralBytes())) {
+    if (node.pods().size() < node.facts().podsMax() && wanted.extended().isEmpty()
+        && fits(wanted.milliCpu(), taken.milliCpu(), capacity.milliCpu())
+        && fits(wanted.memoryBytes(), taken.memoryBytes(), capacity.memoryBytes())
+        && fits(wanted.ephemeralBytes(), taken.ephemeralBytes(), capacity.ephemeralBytes())) {
       return Optional.empty();
     }
     var reasons = new ArrayList<String>();
@@ -59,23 +59,24 @@ public final class NodeResourcesFit implements Filter, Score {
       reasons.add(TOO_MANY);
     }
     for (var name : List.of("cpu", "memory", "ephemeral-storage")) {
-      compare(name, asked, taken, all, reasons);
+      compare(name, wanted, taken, capacity, reasons);
     }
-    asked.extended().keySet().stream().filter(name -> !isIgnored(name))
-        .filter(name -> all.amount(name) > 0 || !ofClasses.contains(name))
-        .forEach(name -> compare(name, asked, taken, all, reasons));
+    wanted.extended().keySet().stream().filter(name -> !isIgnored(name))
+        .filter(name -> capacity.amount(name) > 0 || !viaClaims.contains(name))
+        .forEach(name -> compare(name, wanted, taken, capacity, reasons));
     return reasons.isEmpty() ? Optional.empty() : Optional.of(new FilterFailure(reasons, false));
   }
 
-  private static void compare(String name, Resources asked, Resources taken, Resources all, List<String> reasons) {
-    if (!fits(asked.amount(name), taken.amount(name), all.amount(name))) {
+  private static void compare(String name, Resources wanted, Resources taken, Resources capacity,
+      List<String> reasons) {
+    if (!fits(wanted.amount(name), taken.amount(name), capacity.amount(name))) {
       reasons.add("Insufficient " + name);
     }
   }
 
   /** A pod without requests fits anywhere, even on an overcommitted node. */
-  private static boolean fits(long asked, long taken, long all) {
-    return asked == 0 || asked <= all - taken;
+  private static boolean fits(long wanted, long taken, long capacity) {
+    return wanted == 0 || wanted <= capacity - taken;
   }
 
   private boolean isIgnored(String name) {
@@ -85,11 +86,11 @@ public final class NodeResourcesFit implements Filter, Score {
 
   @Override
   public boolean mayHelp(PodInfo pod, Change change) {
-    var asked = pod.demand().requests();
+    var wanted = pod.demand().requests();
     return switch (change) {
-      case Change.NodeAdded(var node) -> couldHold(node, asked);
+      case Change.NodeAdded(var node) -> couldHold(node, wanted);
       case Change.NodeChanged(var before, var after) ->
-          couldHold(after, asked) && (before.podsMax() < after.podsMax()
+          couldHold(after, wanted) && (before.podsMax() < after.podsMax()
               || !before.allocatable().equals(after.allocatable()));
       case Change.PodGone _ -> true;
       case Change.PodChanged(var before, var after) ->
@@ -101,8 +102,8 @@ public final class NodeResourcesFit implements Filter, Score {
   }
 
   /** Whether the pod fits the empty node. Assumes that a DeviceClass provides any missing extended resource. */
-  private boolean couldHold(NodeFacts node, Resources asked) {
-    return objection(asked, NodeInfo.empty(node), asked.extended().keySet()).isEmpty();
+  private boolean couldHold(NodeFacts node, Resources wanted) {
+    return objection(wanted, NodeInfo.empty(node), wanted.extended().keySet()).isEmpty();
   }
 
   @Override

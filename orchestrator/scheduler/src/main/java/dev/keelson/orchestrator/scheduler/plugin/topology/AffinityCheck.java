@@ -17,20 +17,20 @@ import java.util.Optional;
  */
 record AffinityCheck(PodInfo pod, TermMatches matches, TopologyCounts wanted, TopologyCounts unwanted,
     TopologyCounts averse) implements Check {
-  private static final Optional<FilterFailure> NOT_NEAR =
+  private static final Optional<FilterFailure> AFFINITY_MISMATCH =
       Optional.of(FilterFailure.unresolvable("node(s) didn't match pod affinity rules"));
-  private static final Optional<FilterFailure> TOO_NEAR =
+  private static final Optional<FilterFailure> ANTI_AFFINITY_MISMATCH =
       Optional.of(FilterFailure.resolvable("node(s) didn't match pod anti-affinity rules"));
-  private static final Optional<FilterFailure> AVERSE =
+  private static final Optional<FilterFailure> EXISTING_ANTI_AFFINITY =
       Optional.of(FilterFailure.resolvable("node(s) didn't satisfy existing pods anti-affinity rules"));
 
   static AffinityCheck of(PodInfo pod, Snapshot snapshot) {
     var check = new AffinityCheck(pod, new TermMatches(snapshot.cluster()), new TopologyCounts(),
         new TopologyCounts(), new TopologyCounts());
     var terms = pod.constraints().pods();
-    var looksAtAll = !terms.required().isEmpty() || !terms.forbidden().isEmpty();
+    var hasRequiredTerms = !terms.required().isEmpty() || !terms.forbidden().isEmpty();
     for (var node : snapshot.nodes()) {
-      for (var other : looksAtAll ? node.pods() : node.affinityPods()) {
+      for (var other : hasRequiredTerms ? node.pods() : node.affinityPods()) {
         check.count(node, other, 1);
       }
     }
@@ -38,7 +38,7 @@ record AffinityCheck(PodInfo pod, TermMatches matches, TopologyCounts wanted, To
   }
 
   @Override
-  public AffinityCheck after(NodeInfo before, NodeInfo after) {
+  public AffinityCheck afterPodChange(NodeInfo before, NodeInfo after) {
     var check = new AffinityCheck(pod, matches, wanted.copy(), unwanted.copy(), averse.copy());
     before.pods().forEach(other -> check.count(before, other, -1));
     after.pods().forEach(other -> check.count(after, other, 1));
@@ -59,22 +59,22 @@ record AffinityCheck(PodInfo pod, TermMatches matches, TopologyCounts wanted, To
   }
 
   @Override
-  public Optional<FilterFailure> objection(NodeInfo node) {
-    if (!isNear(node)) {
-      return NOT_NEAR;
+  public Optional<FilterFailure> findFailure(NodeInfo node) {
+    if (!satisfiesAffinity(node)) {
+      return AFFINITY_MISMATCH;
     }
     for (var term : pod.constraints().pods().forbidden()) {
       if (unwanted.at(term.topologyKey(), node) > 0) {
-        return TOO_NEAR;
+        return ANTI_AFFINITY_MISMATCH;
       }
     }
-    return averse.isAnyAt(node) ? AVERSE : Optional.empty();
+    return averse.isAnyAt(node) ? EXISTING_ANTI_AFFINITY : Optional.empty();
   }
 
   @Override
   public Optional<String> detail(NodeInfo node) {
     var terms = pod.constraints().pods();
-    if (!isNear(node)) {
+    if (!satisfiesAffinity(node)) {
       return terms.required().stream().filter(term -> wanted.at(term.topologyKey(), node) == 0).findFirst()
           .map(term -> describe(term, 0, node));
     }
@@ -89,16 +89,16 @@ record AffinityCheck(PodInfo pod, TermMatches matches, TopologyCounts wanted, To
             + term.topologyKey() + "=" + domain;
   }
 
-  private boolean isNear(NodeInfo node) {
+  private boolean satisfiesAffinity(NodeInfo node) {
     var required = pod.constraints().pods().required();
-    var allThere = true;
+    var allSatisfied = true;
     for (var term : required) {
       if (!node.facts().labels().containsKey(term.topologyKey())) {
         return false;
       }
-      allThere &= wanted.at(term.topologyKey(), node) > 0;
+      allSatisfied &= wanted.at(term.topologyKey(), node) > 0;
     }
     // The first pod of a group with affinity to itself finds no other one.
-    return allThere || (wanted.isEmpty() && required.stream().allMatch(term -> matches.of(term, pod)));
+    return allSatisfied || (wanted.isEmpty() && required.stream().allMatch(term -> matches.of(term, pod)));
   }
 }

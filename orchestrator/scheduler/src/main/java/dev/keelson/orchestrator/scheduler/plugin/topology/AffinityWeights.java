@@ -45,9 +45,9 @@ final class AffinityWeights {
     }
   }
 
-  private void add(List<Weighted<PodTerm>> terms, PodInfo meant, NodeInfo node, int sign) {
+  private void add(List<Weighted<PodTerm>> terms, PodInfo target, NodeInfo node, int sign) {
     for (var each : terms) {
-      counts.add(each.term().topologyKey(), node, matches.of(each.term(), meant) ? sign * (long) each.weight() : 0);
+      counts.add(each.term().topologyKey(), node, matches.of(each.term(), target) ? sign * (long) each.weight() : 0);
     }
   }
 }

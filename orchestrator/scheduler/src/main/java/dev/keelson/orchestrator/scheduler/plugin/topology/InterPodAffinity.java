@@ -18,12 +18,12 @@ public final class InterPodAffinity implements Filter, Score {
   public static final int HARD_WEIGHT = 1;
 
   private final int hardWeight;
-  private final boolean heedsPreferencesOfOthers;
+  private final boolean scoresExistingPods;
 
   /** @param hardWeight the score for matching the required affinity of an existing pod */
-  public InterPodAffinity(int hardWeight, boolean heedsPreferencesOfOthers) {
+  public InterPodAffinity(int hardWeight, boolean scoresExistingPods) {
     this.hardWeight = hardWeight;
-    this.heedsPreferencesOfOthers = heedsPreferencesOfOthers;
+    this.scoresExistingPods = scoresExistingPods;
   }
 
   @Override
@@ -34,9 +34,9 @@ public final class InterPodAffinity implements Filter, Score {
   @Override
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     var terms = pod.constraints().pods();
-    var nobodyCares = terms.required().isEmpty() && terms.forbidden().isEmpty() && snapshot.affinityPodCount() == 0;
+    var noTerms = terms.required().isEmpty() && terms.forbidden().isEmpty() && snapshot.affinityPodCount() == 0;
     // Nominated pods are added to nodes during the check, and may bring their own terms.
-    return nobodyCares && snapshot.nominated().isEmpty()
+    return noTerms && snapshot.nominated().isEmpty()
         ? new Preparation.Skip()
         : new Preparation.PerNode(AffinityCheck.of(pod, snapshot));
   }
@@ -48,7 +48,7 @@ public final class InterPodAffinity implements Filter, Score {
       case Change.NodeChanged(var before, var after) -> !before.labels().equals(after.labels());
       case Change.PodPlaced(var other) -> isWanted(pod, other);
       case Change.PodChanged(var before, var after) -> !before.id().labels().equals(after.id().labels());
-      case Change.PodGone(var other) -> stoodInTheWay(pod, other);
+      case Change.PodGone(var other) -> mayHaveBlocked(pod, other);
       case Change.NodeRemoved _, Change.VolumesChanged _, Change.DevicesChanged _ -> false;
     };
   }
@@ -59,7 +59,7 @@ public final class InterPodAffinity implements Filter, Score {
         term -> term.namespaceSelector().isPresent() || term.matches(other, _ -> other.id().labels()));
   }
 
-  private static boolean stoodInTheWay(PodInfo pod, PodInfo other) {
+  private static boolean mayHaveBlocked(PodInfo pod, PodInfo other) {
     return !other.constraints().pods().forbidden().isEmpty() || pod.constraints().pods().forbidden().stream().anyMatch(
         term -> term.namespaceSelector().isPresent() || term.matches(other, _ -> other.id().labels()));
   }
@@ -68,23 +68,23 @@ public final class InterPodAffinity implements Filter, Score {
   public long[] of(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
     var own = pod.constraints().pods();
     var hasPreferences = !own.preferred().isEmpty() || !own.avoided().isEmpty();
-    if (!hasPreferences && (snapshot.affinityPodCount() == 0 || !heedsPreferencesOfOthers)) {
-      return Scores.noOpinion();
+    if (!hasPreferences && (snapshot.affinityPodCount() == 0 || !scoresExistingPods)) {
+      return Scores.skip();
     }
     var weights = new AffinityWeights(pod, snapshot.cluster());
     for (var node : snapshot.nodes()) {
       if (hasPreferences) {
         node.pods().forEach(other -> weights.addOwn(node, other));
       }
-      node.affinityPods().forEach(other -> weights.addTheirs(node, other, hardWeight, heedsPreferencesOfOthers));
+      node.affinityPods().forEach(other -> weights.addTheirs(node, other, hardWeight, scoresExistingPods));
     }
-    return weights.counts().isEmpty() ? Scores.noOpinion() : normalized(Scores.each(feasible, weights.counts()::at));
+    return weights.counts().isEmpty() ? Scores.skip() : normalized(Scores.each(feasible, weights.counts()::at));
   }
 
   private static long[] normalized(long[] scores) {
     var min = LongStream.of(scores).min().orElse(0);
     var max = LongStream.of(scores).max().orElse(0);
     return Arrays.stream(scores)
-        .map(score -> max == min ? 0 : (long) (Score.BEST * ((double) (score - min) / (max - min)))).toArray();
+        .map(score -> max == min ? 0 : (long) (Score.MAX_SCORE * ((double) (score - min) / (max - min)))).toArray();
   }
 }

@@ -21,16 +21,16 @@ public final class PodTopologySpread implements Filter, Score {
       List.of(preference(HOSTNAME, 3), preference("topology.kubernetes.io/zone", 5));
 
   private final List<SpreadRule> defaults;
-  private final boolean ofSystem;
+  private final boolean systemDefaulted;
 
   /**
    * Creates the plugin with default constraints for pods that have none.
    *
-   * @param ofSystem whether these are the system's defaults, for which a node need not have all topology labels
+   * @param systemDefaulted whether these are the system's defaults, for which a node need not have all topology labels
    */
-  public PodTopologySpread(List<SpreadRule> defaults, boolean ofSystem) {
+  public PodTopologySpread(List<SpreadRule> defaults, boolean systemDefaulted) {
     this.defaults = List.copyOf(defaults);
-    this.ofSystem = ofSystem;
+    this.systemDefaulted = systemDefaulted;
   }
 
   private static SpreadRule preference(String key, int skewMax) {
@@ -52,9 +52,9 @@ public final class PodTopologySpread implements Filter, Score {
   public long[] of(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
     var rules = rules(pod, snapshot, false);
     if (rules.isEmpty()) {
-      return Scores.noOpinion();
+      return Scores.skip();
     }
-    var allKeys = !pod.constraints().spread().isEmpty() || !ofSystem;
+    var allKeys = !pod.constraints().spread().isEmpty() || !systemDefaulted;
     return new SpreadScore(pod, rules, allKeys).of(feasible, snapshot);
   }
 

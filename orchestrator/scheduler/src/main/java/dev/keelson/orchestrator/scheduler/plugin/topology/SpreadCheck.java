@@ -13,7 +13,7 @@ import java.util.Optional;
 /** Rejects nodes where one more pod would exceed the maximum skew. */
 record SpreadCheck(PodInfo pod, List<DomainCounts> domains) implements Check {
   private static final String UNEVEN = "node(s) didn't match pod topology spread constraints";
-  private static final Optional<FilterFailure> TOO_MANY_THERE = Optional.of(FilterFailure.resolvable(UNEVEN));
+  private static final Optional<FilterFailure> SKEW_EXCEEDED = Optional.of(FilterFailure.resolvable(UNEVEN));
   private static final Optional<FilterFailure> NO_LABEL =
       Optional.of(FilterFailure.unresolvable(UNEVEN + " (missing required label)"));
 
@@ -26,7 +26,7 @@ record SpreadCheck(PodInfo pod, List<DomainCounts> domains) implements Check {
   }
 
   @Override
-  public SpreadCheck after(NodeInfo before, NodeInfo after) {
+  public SpreadCheck afterPodChange(NodeInfo before, NodeInfo after) {
     var check = new SpreadCheck(pod, domains.stream().map(DomainCounts::copy).toList());
     check.add(before, -1);
     check.add(after, 1);
@@ -44,14 +44,14 @@ record SpreadCheck(PodInfo pod, List<DomainCounts> domains) implements Check {
   }
 
   @Override
-  public Optional<FilterFailure> objection(NodeInfo node) {
+  public Optional<FilterFailure> findFailure(NodeInfo node) {
     for (var each : domains) {
       var domain = node.facts().labels().get(each.rule().topologyKey());
       if (domain == null) {
         return NO_LABEL;
       }
-      if (each.isTooManyWithOneMoreIn(domain)) {
-        return TOO_MANY_THERE;
+      if (each.wouldExceedSkew(domain)) {
+        return SKEW_EXCEEDED;
       }
     }
     return Optional.empty();
@@ -64,7 +64,7 @@ record SpreadCheck(PodInfo pod, List<DomainCounts> domains) implements Check {
       if (domain == null) {
         return Optional.of("The node has no label " + each.rule().topologyKey());
       }
-      if (each.isTooManyWithOneMoreIn(domain)) {
+      if (each.wouldExceedSkew(domain)) {
         return Optional.of(each.describe(domain));
       }
     }

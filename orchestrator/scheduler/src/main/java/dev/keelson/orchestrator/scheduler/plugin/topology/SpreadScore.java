@@ -49,9 +49,9 @@ final class SpreadScore {
 
   private void add(
       SpreadRule rule, List<NodeInfo> feasible, List<NodeInfo> eligible, Snapshot snapshot, double[] sums) {
-    var counted = new Counted(rule, pod);
+    var counter = new PodCounter(rule, pod);
     var perNode = rule.topologyKey().equals(PodTopologySpread.HOSTNAME);
-    var domains = perNode ? Map.<String, Integer>of() : domains(rule, counted, eligible, snapshot);
+    var domains = perNode ? Map.<String, Integer>of() : domains(rule, counter, eligible, snapshot);
     if (!perNode && domains.isEmpty()) {
       return; // no eligible node has the label, as with zones in most small clusters
     }
@@ -60,7 +60,7 @@ final class SpreadScore {
       var node = feasible.get(i);
       var domain = node.facts().labels().get(rule.topologyKey());
       if (domain != null) {
-        var count = perNode ? counted.on(node) : domains.getOrDefault(domain, 0);
+        var count = perNode ? counter.on(node) : domains.getOrDefault(domain, 0);
         sums[i] += count * weight + (rule.skewMax() - 1);
       }
     }
@@ -68,7 +68,7 @@ final class SpreadScore {
 
   /** Counts the matching pods on all nodes, but only in the domains of eligible nodes. */
   private Map<String, Integer> domains(
-      SpreadRule rule, Counted counted, List<NodeInfo> eligible, Snapshot snapshot) {
+      SpreadRule rule, PodCounter counter, List<NodeInfo> eligible, Snapshot snapshot) {
     var counts = new HashMap<String, Integer>();
     for (var node : eligible) {
       var domain = node.facts().labels().get(rule.topologyKey());
@@ -81,7 +81,7 @@ final class SpreadScore {
         var domain = node.facts().labels().get(rule.topologyKey());
         if (domain != null && counts.containsKey(domain) && isEligible(node.facts())
             && rule.includes(node.facts(), pod)) {
-          counts.merge(domain, counted.on(node), Integer::sum);
+          counts.merge(domain, counter.on(node), Integer::sum);
         }
       }
     }
@@ -99,7 +99,7 @@ final class SpreadScore {
       if (scores[i] < 0) {
         scores[i] = 0;
       } else {
-        scores[i] = max == 0 ? Score.BEST : Score.BEST * (max + min - scores[i]) / max;
+        scores[i] = max == 0 ? Score.MAX_SCORE : Score.MAX_SCORE * (max + min - scores[i]) / max;
       }
     }
     return scores;

@@ -50,21 +50,21 @@ public final class NodeVolumeLimits implements Filter {
   /** During preemption, {@code node} lacks the victims. Their volumes will be detached, so they do not count. */
   private static Optional<FilterFailure> objection(NodeInfo node, Set<Attachment> wanted, Snapshot snapshot) {
     var cluster = snapshot.cluster();
-    var most = cluster.attachmentsMax(node.name());
-    if (wanted.stream().noneMatch(each -> most.containsKey(each.driver()))) {
+    var limits = cluster.attachmentsMax(node.name());
+    if (wanted.stream().noneMatch(each -> limits.containsKey(each.driver()))) {
       return Optional.empty();
     }
-    var there = used(node, cluster);
-    if (!fits(there, wanted, most)) {
+    var attached = used(node, cluster);
+    if (!fits(attached, wanted, limits)) {
       return TOO_MANY;
     }
     var leftOver = new HashSet<>(cluster.attachedTo(node.name()));
-    leftOver.removeAll(there);
+    leftOver.removeAll(attached);
     if (!leftOver.isEmpty()) {
       leftOver.removeAll(used(snapshot.node(node.name()).orElse(node), cluster));
-      there.addAll(leftOver);
+      attached.addAll(leftOver);
     }
-    return fits(there, wanted, most) ? Optional.empty() : DETACHING;
+    return fits(attached, wanted, limits) ? Optional.empty() : DETACHING;
   }
 
   private static Set<Attachment> used(NodeInfo node, ClusterObjects cluster) {
@@ -72,10 +72,10 @@ public final class NodeVolumeLimits implements Filter {
         .collect(Collectors.toCollection(HashSet::new));
   }
 
-  private static boolean fits(Set<Attachment> there, Set<Attachment> wanted, Map<String, Integer> most) {
-    var more = wanted.stream().filter(each -> !there.contains(each)).toList();
+  private static boolean fits(Set<Attachment> attached, Set<Attachment> wanted, Map<String, Integer> limits) {
+    var more = wanted.stream().filter(each -> !attached.contains(each)).toList();
     return more.stream().map(Attachment::driver).distinct().allMatch(driver ->
-        count(there, driver) + count(more, driver) <= most.getOrDefault(driver, Integer.MAX_VALUE));
+        count(attached, driver) + count(more, driver) <= limits.getOrDefault(driver, Integer.MAX_VALUE));
   }
 
   private static long count(Collection<Attachment> attachments, String driver) {
@@ -86,7 +86,7 @@ public final class NodeVolumeLimits implements Filter {
   public boolean mayHelp(PodInfo pod, Change change) {
     return switch (change) {
       case Change.NodeAdded _, Change.PodItselfChanged _, Change.VolumesChanged _ -> true;
-      case Change.PodGone(var gone) -> hasVolumes(gone);
+      case Change.PodGone(var removed) -> hasVolumes(removed);
       case Change.NodeChanged _, Change.NodeRemoved _, Change.PodPlaced _, Change.PodChanged _,
           Change.DevicesChanged _ -> false;
     };

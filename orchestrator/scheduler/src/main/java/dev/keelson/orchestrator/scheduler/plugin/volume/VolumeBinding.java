@@ -25,11 +25,11 @@ import java.util.Optional;
  * @param bindTimeout how long a pod keeps its node while its claims are being bound
  */
 public record VolumeBinding(Duration bindTimeout) implements Filter {
-  public static final Duration USUAL_TIMEOUT = Duration.ofMinutes(10);
+  public static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(10);
   public static final String NO_CAPACITY = "node(s) did not have enough free storage";
 
   private static final Optional<FilterFailure> FULL = Optional.of(FilterFailure.unresolvable(NO_CAPACITY));
-  private static final Optional<FilterFailure> OUT_OF_REACH =
+  private static final Optional<FilterFailure> AFFINITY_CONFLICT =
       Optional.of(FilterFailure.unresolvable("node(s) didn't match PersistentVolume's node affinity"));
   private static final Optional<FilterFailure> NO_VOLUME =
       Optional.of(FilterFailure.unresolvable("node(s) didn't find available persistent volumes to bind"));
@@ -41,7 +41,7 @@ public record VolumeBinding(Duration bindTimeout) implements Filter {
 
   @Override
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
-    var reaches = new ArrayList<VolumeTopology>();
+    var topologies = new ArrayList<VolumeTopology>();
     for (var wanted : pod.demand().claims()) {
       var claim = snapshot.cluster().claim(pod.id().namespace(), wanted.name());
       var refusal = refusal(wanted, claim);
@@ -49,28 +49,28 @@ public record VolumeBinding(Duration bindTimeout) implements Filter {
         return new Preparation.Refuse(refusal.get());
       }
       if (claim instanceof Claim.Bound(var volume) && !volume.reach().equals(VolumeTopology.EVERYWHERE)) {
-        reaches.add(volume.reach());
+        topologies.add(volume.reach());
       }
     }
     var waiting = VolumeChoice.waiting(pod, snapshot.cluster());
-    if (reaches.isEmpty() && waiting.isEmpty()) {
+    if (topologies.isEmpty() && waiting.isEmpty()) {
       return new Preparation.Skip();
     }
     var cluster = snapshot.cluster();
     var namespace = pod.id().namespace();
     var needs = new HashMap<String, Need>();
     waiting.keySet().forEach(name ->
-        needs.put(name, new Need(cluster.capacityFor(namespace, name), cluster.roomNeeded(namespace, name))));
-    return new Preparation.PerNode(node -> objection(node.facts(), reaches, waiting, needs, cluster));
+        needs.put(name, new Need(cluster.capacityFor(namespace, name), cluster.localBytesNeeded(namespace, name))));
+    return new Preparation.PerNode(node -> objection(node.facts(), topologies, waiting, needs, cluster));
   }
 
   /** The needs of a new volume: the nodes where its driver has capacity, and its bytes of node-local storage. */
   private record Need(VolumeTopology capacity, long bytes) {}
 
-  private static Optional<FilterFailure> objection(NodeFacts node, List<VolumeTopology> reaches,
+  private static Optional<FilterFailure> objection(NodeFacts node, List<VolumeTopology> topologies,
       Map<String, Claim.Waiting> waiting, Map<String, Need> needs, ClusterObjects cluster) {
-    if (!reaches.stream().allMatch(reach -> reach.includes(node))) {
-      return OUT_OF_REACH;
+    if (!topologies.stream().allMatch(reach -> reach.includes(node))) {
+      return AFFINITY_CONFLICT;
     }
     if (waiting.isEmpty()) {
       return Optional.empty();
@@ -79,10 +79,10 @@ public record VolumeBinding(Duration bindTimeout) implements Filter {
     if (choice.isEmpty()) {
       return NO_VOLUME;
     }
-    var made = choice.get().made().stream().map(needs::get).toList();
-    long bytes = made.stream().mapToLong(Need::bytes).sum();
-    return made.stream().allMatch(need -> need.capacity().includes(node))
-        && (bytes == 0 || bytes <= cluster.room(node.name())) ? Optional.empty() : FULL;
+    var provisioned = choice.get().made().stream().map(needs::get).toList();
+    long bytes = provisioned.stream().mapToLong(Need::bytes).sum();
+    return provisioned.stream().allMatch(need -> need.capacity().includes(node))
+        && (bytes == 0 || bytes <= cluster.freeLocalBytes(node.name())) ? Optional.empty() : FULL;
   }
 
   private static Optional<String> refusal(VolumeClaim wanted, Claim claim) {

@@ -51,7 +51,7 @@ public final class VolumeRestrictions implements Filter {
   /** {@code users}: how many pods of the cluster use one of the exclusive claims. */
   private record ConflictCheck(PodInfo pod, Set<String> exclusive, long users) implements Check {
     @Override
-    public Optional<FilterFailure> objection(NodeInfo node) {
+    public Optional<FilterFailure> findFailure(NodeInfo node) {
       if (users > 0) {
         return IN_USE;
       }
@@ -60,7 +60,7 @@ public final class VolumeRestrictions implements Filter {
     }
 
     @Override
-    public Check after(NodeInfo before, NodeInfo after) {
+    public Check afterPodChange(NodeInfo before, NodeInfo after) {
       return exclusive.isEmpty() ? this : new ConflictCheck(pod, exclusive,
           users - VolumeRestrictions.users(before, pod, exclusive) + VolumeRestrictions.users(after, pod, exclusive));
     }

@@ -36,11 +36,11 @@ public final class VolumeZone implements Filter {
     }
     return zones.isEmpty()
         ? new Preparation.Skip()
-        : new Preparation.PerNode(node -> isThere(node.facts(), zones) ? Optional.empty() : ELSEWHERE);
+        : new Preparation.PerNode(node -> isInZones(node.facts(), zones) ? Optional.empty() : ELSEWHERE);
   }
 
   /** Whether the node is in the volumes' zones. A node without zone labels can use any volume. */
-  private static boolean isThere(NodeFacts node, List<Map<String, Set<String>>> zones) {
+  private static boolean isInZones(NodeFacts node, List<Map<String, Set<String>>> zones) {
     boolean hasZone = zones.stream().flatMap(each -> each.keySet().stream())
         .anyMatch(key -> !label(node, key).isEmpty());
     return !hasZone || zones.stream().flatMap(each -> each.entrySet().stream())

@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 /** The devices that can be allocated: those of pools whose newest generation is complete and consistent. Immutable. */
 public final class Inventory {
   /** The key for devices and pools that are not tied to a single node. */
-  private static final String SEVERAL = "";
+  private static final String NO_SINGLE_NODE = "";
 
   private final Map<DeviceId, PoolDevice> devices = new HashMap<>();
   private final Map<Supply, Quantity> counters = new HashMap<>();
   private final Map<String, List<PoolDevice>> byNode = new HashMap<>();
   private final Map<String, List<UnusablePool>> unusable = new HashMap<>();
 
-  private record UnusablePool(Reach reach, String problem) {}
+  private record UnusablePool(NodeScope reach, String problem) {}
 
   public Inventory(List<ResourceSlice> slices) {
     var pools = new TreeMap<String, List<ResourceSliceSpec>>();
@@ -35,21 +35,21 @@ public final class Inventory {
 
   /** Adds a pool. A node's complete slices form their own pool, so another node cannot override them. */
   private void addByNode(String pool, List<ResourceSliceSpec> specs) {
-    var ofNodes = new TreeMap<String, List<ResourceSliceSpec>>();
-    specs.forEach(spec -> ofNodes.computeIfAbsent(nodeName(spec), _ -> new ArrayList<>()).add(spec));
-    if (ofNodes.containsKey(SEVERAL)) {
-      ofNodes.clear(); // a device could otherwise be offered twice on a node
+    var specsByNode = new TreeMap<String, List<ResourceSliceSpec>>();
+    specs.forEach(spec -> specsByNode.computeIfAbsent(nodeName(spec), _ -> new ArrayList<>()).add(spec));
+    if (specsByNode.containsKey(NO_SINGLE_NODE)) {
+      specsByNode.clear(); // a device could otherwise be offered twice on a node
     }
-    ofNodes.values().removeIf(own -> !isComplete(newest(own)));
-    ofNodes.values().forEach(own -> add(pool, newest(own)));
-    var rest = specs.stream().filter(spec -> !ofNodes.containsKey(nodeName(spec))).toList();
+    specsByNode.values().removeIf(own -> !isComplete(newest(own)));
+    specsByNode.values().forEach(own -> add(pool, newest(own)));
+    var rest = specs.stream().filter(spec -> !specsByNode.containsKey(nodeName(spec))).toList();
     if (!rest.isEmpty()) {
       add(pool, newest(rest));
     }
   }
 
   private static String nodeName(ResourceSliceSpec spec) {
-    return spec.nodeName().orElse(SEVERAL);
+    return spec.nodeName().orElse(NO_SINGLE_NODE);
   }
 
   private static List<ResourceSliceSpec> newest(List<ResourceSliceSpec> specs) {
@@ -85,25 +85,26 @@ public final class Inventory {
       return;
     }
     var problem = "resource pool " + pool + (complete ? " is currently invalid" : " is currently being updated");
-    var ofSlices = specs.stream().filter(spec -> !spec.perDeviceNodeSelection().orElse(false))
-        .map(spec -> Reach.of(spec.nodeName(), spec.nodeSelector()));
-    Stream.concat(ofSlices, members.stream().map(PoolDevice::reach)).distinct().forEach(reach ->
+    var sliceReaches = specs.stream().filter(spec -> !spec.perDeviceNodeSelection().orElse(false))
+        .map(spec -> NodeScope.of(spec.nodeName(), spec.nodeSelector()));
+    Stream.concat(sliceReaches, members.stream().map(PoolDevice::reach)).distinct().forEach(reach ->
         unusable.computeIfAbsent(reach.node(), _ -> new ArrayList<>()).add(new UnusablePool(reach, problem)));
   }
 
   /** Returns a node's devices in search order: those without binding conditions first, then local before shared. */
   public List<PoolDevice> on(NodeFacts node) {
-    return near(byNode, node).filter(device -> device.reach().includes(node))
+    return candidatesFor(byNode, node).filter(device -> device.reach().includes(node))
         .sorted(Comparator.comparing(device -> !device.fields().bindingConditions().isEmpty())).toList();
   }
 
   /** Describes a pool of the node whose devices {@link #on} leaves out, if there is one. */
   public Optional<String> unusablePool(NodeFacts node) {
-    return near(unusable, node).filter(pool -> pool.reach().includes(node)).map(UnusablePool::problem).findFirst();
+    return candidatesFor(unusable, node).filter(pool -> pool.reach().includes(node)).map(UnusablePool::problem)
+        .findFirst();
   }
 
-  private static <T> Stream<T> near(Map<String, List<T>> all, NodeFacts node) {
-    return Stream.of(node.name(), SEVERAL).flatMap(key -> all.getOrDefault(key, List.of()).stream());
+  private static <T> Stream<T> candidatesFor(Map<String, List<T>> all, NodeFacts node) {
+    return Stream.of(node.name(), NO_SINGLE_NODE).flatMap(key -> all.getOrDefault(key, List.of()).stream());
   }
 
   Optional<PoolDevice> device(DeviceId id) {

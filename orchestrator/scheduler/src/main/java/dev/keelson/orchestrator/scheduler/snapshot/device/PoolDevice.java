@@ -12,14 +12,14 @@ import java.util.Map;
 public final class PoolDevice {
   private final DeviceId id;
   private final Device fields;
-  private final Reach reach;
+  private final NodeScope reach;
   private final Map<Supply, Quantity> counters = new HashMap<>();
 
   PoolDevice(ResourceSliceSpec slice, Device fields) {
     this.id = new DeviceId(slice.driver(), slice.pool().name(), fields.name());
     this.fields = fields;
     this.reach = slice.perDeviceNodeSelection().orElse(false)
-        ? Reach.of(fields.nodeName(), fields.nodeSelector()) : Reach.of(slice.nodeName(), slice.nodeSelector());
+        ? NodeScope.of(fields.nodeName(), fields.nodeSelector()) : NodeScope.of(slice.nodeName(), slice.nodeSelector());
     fields.consumesCounters().forEach(set -> counters.putAll(counters(slice, set.counterSet(), set.counters())));
   }
 
@@ -44,7 +44,7 @@ public final class PoolDevice {
     return fields;
   }
 
-  public Reach reach() {
+  public NodeScope reach() {
     return reach;
   }
 

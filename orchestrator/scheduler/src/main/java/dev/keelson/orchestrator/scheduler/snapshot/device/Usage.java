@@ -31,7 +31,7 @@ public final class Usage {
   }
 
   /** Whether the device can be allocated once more, regardless of its remaining capacity. */
-  public boolean isOpen(PoolDevice device) {
+  public boolean isAvailable(PoolDevice device) {
     if (users.containsKey(device.id())) {
       return device.isShareable() && !exclusive.contains(device.id());
     }
@@ -61,7 +61,7 @@ public final class Usage {
   }
 
   /** Undoes {@link #take} of a device that was open. */
-  public void giveBack(DeviceId id, Map<String, Quantity> consumed) {
+  public void release(DeviceId id, Map<String, Quantity> consumed) {
     if (users.computeIfPresent(id, (_, count) -> count == 1 ? null : count - 1) == null) {
       counters(id).forEach((supply, amount) -> used.merge(supply, amount, Quantity::minus));
     }

@@ -21,7 +21,7 @@ public record Resources(long milliCpu, long memoryBytes, long ephemeralBytes, So
   public static Resources of(Amounts amounts) {
     var extended = new TreeMap<String, Long>();
     amounts.byName().forEach((name, amount) -> {
-      if (!isPlain(name) && !name.equals(PODS)) {
+      if (!hasOwnField(name) && !name.equals(PODS)) {
         extended.put(name, amount.value());
       }
     });
@@ -30,7 +30,7 @@ public record Resources(long milliCpu, long memoryBytes, long ephemeralBytes, So
         extended.isEmpty() ? NONE.extended : Collections.unmodifiableSortedMap(extended));
   }
 
-  private static boolean isPlain(String name) {
+  private static boolean hasOwnField(String name) {
     return name.equals("cpu") || name.equals("memory") || name.equals("ephemeral-storage");
   }
 
@@ -48,7 +48,7 @@ public record Resources(long milliCpu, long memoryBytes, long ephemeralBytes, So
     };
   }
 
-  public boolean isNothing() {
+  public boolean isZero() {
     return milliCpu == 0 && memoryBytes == 0 && ephemeralBytes == 0 && extended.isEmpty();
   }
 

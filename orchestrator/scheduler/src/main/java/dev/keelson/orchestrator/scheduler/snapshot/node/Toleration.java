@@ -24,7 +24,7 @@ public record Toleration(String key, boolean anyValue, String value, TaintEffect
     return anyValue || value.equals(taint.value());
   }
 
-  public boolean isOfPreferences() {
+  public boolean coversPreferNoSchedule() {
     return effect == TaintEffect.UNSET || effect == TaintEffect.PREFER_NO_SCHEDULE;
   }
 }

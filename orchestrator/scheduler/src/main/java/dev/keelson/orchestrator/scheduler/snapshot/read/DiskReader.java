@@ -20,7 +20,7 @@ final class DiskReader {
     var attachments = new ArrayList<Attachment>();
     for (var volume : pod.spec().volumes()) {
       if (AzureVolumes.isAzure(volume)) {
-        CsiVolume.inlineValid(volume, pod.namespace()).map(Attachment::of).ifPresent(attachments::add);
+        CsiVolume.inlineIfValid(volume, pod.namespace()).map(Attachment::of).ifPresent(attachments::add);
       }
     }
     return List.copyOf(attachments);

@@ -22,7 +22,7 @@ public final class NodeReader {
     var podsMax = allocatable.find("pods").orElse(Quantity.ZERO).value();
     var taints = spec.taints().stream().map(taint -> new Taint(taint.key(), taint.value(), taint.effect())).toList();
     return new NodeFacts(node.name(), Map.copyOf(node.metadata().labels()), taints, spec.unschedulable(),
-        Resources.of(allocatable), (int) podsMax, images(node.status().images()), NodeFeatures.lackedBy(node));
+        Resources.of(allocatable), (int) podsMax, images(node.status().images()), NodeFeatures.missingOn(node));
   }
 
   private static Map<String, Long> images(List<ContainerImage> images) {

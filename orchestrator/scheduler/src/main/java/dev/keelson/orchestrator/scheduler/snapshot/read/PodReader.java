@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /** Reads what the scheduler needs of a pod. */
 public final class PodReader {
   /** The defaults for scoring a container without requests (kube-scheduler's non-zero requests). */
-  private static final Amounts LITTLE =
+  private static final Amounts SCORING_DEFAULTS =
       new Amounts(Map.of("cpu", Quantity.parse("100m"), "memory", Quantity.parse("200Mi")));
 
   private PodReader() {}
@@ -55,7 +55,7 @@ public final class PodReader {
     var spec = Resizing.effectiveSpec(pod);
     var containers = Containers.withResources(spec);
     var requests = Resources.of(PodAmounts.requests(spec));
-    return new PodDemand(requests, Resources.of(PodAmounts.requests(spec, LITTLE)),
+    return new PodDemand(requests, Resources.of(PodAmounts.requests(spec, SCORING_DEFAULTS)),
         ports(spec), containers.stream().map(container -> image(container.image())).toList(),
         claims(pod), DiskReader.disks(spec), DiskReader.attachments(pod), NodeFeatures.neededBy(spec),
         spec.hasResourceClaims() ? deviceClaims(pod) : List.of(),

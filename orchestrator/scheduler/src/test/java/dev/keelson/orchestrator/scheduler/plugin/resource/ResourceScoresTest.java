@@ -34,8 +34,8 @@ final class ResourceScoresTest {
     var node = usedCpu == 0 ? bare : bare.plus(pod("there", requests(usedCpu, usedMemory), ""));
     var pod = pod("p", requests(cpu, memory), "");
 
-    assertEquals(least, of(fit(new FitScore.LeastAllocated(WeightedResource.USUAL)), pod, node));
-    assertEquals(most, of(fit(new FitScore.MostAllocated(WeightedResource.USUAL)), pod, node));
+    assertEquals(least, of(fit(new FitScore.LeastAllocated(WeightedResource.DEFAULTS)), pod, node));
+    assertEquals(most, of(fit(new FitScore.MostAllocated(WeightedResource.DEFAULTS)), pod, node));
   }
 
   private static String requests(long milliCpu, long mebibytes) {
@@ -47,7 +47,7 @@ final class ResourceScoresTest {
     var node = node("n", FOUR, "").plus(pod("there", "cpu: 5, memory: 20Gi", ""));
 
     assertEquals(0,
-        of(fit(new FitScore.LeastAllocated(WeightedResource.USUAL)), pod("p", "cpu: 1, memory: 1Gi", ""), node));
+        of(fit(new FitScore.LeastAllocated(WeightedResource.DEFAULTS)), pod("p", "cpu: 1, memory: 1Gi", ""), node));
   }
 
   @Test
@@ -82,7 +82,7 @@ final class ResourceScoresTest {
   void resources_should_run_out_together(long cpu, long memory, long expected) {
     var pod = pod("p", requests(cpu, memory), "");
 
-    assertEquals(expected, of(new BalancedAllocation(WeightedResource.USUAL), pod, node("n", FOUR, "")));
+    assertEquals(expected, of(new BalancedAllocation(WeightedResource.DEFAULTS), pod, node("n", FOUR, "")));
   }
 
   @Test

@@ -51,12 +51,12 @@ final class VolumePluginsTest {
     }
 
     @Override
-    public long roomNeeded(String namespace, String claim) {
+    public long localBytesNeeded(String namespace, String claim) {
       return claim.startsWith("sized") ? 10 : 0;
     }
 
     @Override
-    public long room(String node) {
+    public long freeLocalBytes(String node) {
       return node.equals("b") ? 20 : 19;
     }
 
@@ -204,7 +204,7 @@ final class VolumePluginsTest {
 
     var detaching = Given.snapshot(List.of(node("n", "")), world);
     assertEquals(NONE + "node(s) exceed max volume count.", outcome(high, detaching));
-    assertEquals(new PreemptionPlan.Nobody("not eligible due to a terminating pod on the nominated node.", true),
+    assertEquals(new PreemptionPlan.NoEviction("not eligible due to a terminating pod on the nominated node.", true),
         preempt(high.nominatedFor("n"), detaching));
     assertEquals("n", outcome(user("again", "a"), detaching));
   }

@@ -1,0 +1,108 @@
+package dev.keelson.agent.network.balancer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.keelson.agent.linux.tool.ToolFailure;
+import dev.keelson.agent.linux.tool.Tools;
+import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.orchestrator.value.IpSyntax;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Manages the network device that holds the load balancer IPs which this node announces. Linux answers ARP for them on
+ * any interface; IPv6 needs a proxy NDP entry. The device has no other addresses, so those of an earlier agent are
+ * found there. Stateless.
+ */
+final class BalancerDevice {
+  /** A bridge without ports: every kernel that runs pods has bridges. */
+  private static final String NAME = "keelson-lb";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Tools tools;
+
+  BalancerDevice(Tools tools) {
+    this.tools = tools;
+  }
+
+  /**
+   * The network interface through which other machines reach the node.
+   *
+   * @param device the interface index
+   * @param address the MAC address, such as {@code 02:42:ac:11:00:02}
+   * @param linkLocal the IPv6 address in fe80::/10
+   */
+  record Nic(int device, String name, String address, Optional<String> linkLocal) {}
+
+  /** Returns the device's addresses, in the form of {@link IpSyntax#text}. */
+  Set<String> addresses() throws IOException, InterruptedException {
+    return JSON.readTree(tools.run("ip", "-j", "addr", "show")).valueStream()
+        .filter(link -> link.path("ifname").asText().equals(NAME))
+        .flatMap(link -> link.path("addr_info").valueStream())
+        .filter(each -> !each.path("scope").asText().equals("link")) // each device has an IPv6 link-local one
+        .flatMap(each -> IpSyntax.parse(each.path("local").asText()).stream()).map(IpSyntax::text)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  void add(String address) throws ToolFailure, InterruptedException {
+    try {
+      tools.run("ip", "link", "show", "dev", NAME);
+    } catch (ToolFailure missing) {
+      tools.run("ip", "link", "add", NAME, "type", "bridge");
+    }
+    tools.run("ip", "link", "set", NAME, "up");
+    if (Family.of(address) == Family.IPV4) {
+      tools.run("ip", "addr", "replace", address + "/32", "dev", NAME);
+    } else { // usable at once, and never the source address of the node's own packets
+      tools.run("ip", "addr", "replace", address + "/128", "dev", NAME, "nodad", "preferred_lft", "0");
+    }
+  }
+
+  /** Adds a proxy NDP entry on the interface for an IPv6 address. Idempotent. */
+  void addNdpProxy(Nic nic, String address) throws ToolFailure, InterruptedException {
+    if (Family.of(address) == Family.IPV6) {
+      // The proxy delay of up to a second lets other hosts answer first, but no other host has the address.
+      tools.run("sysctl", "-q", "-w", "net/ipv6/conf/" + nic.name() + "/proxy_ndp=1",
+          "net/ipv6/neigh/" + nic.name() + "/proxy_delay=0");
+      tools.run("ip", "neigh", "replace", "proxy", address, "dev", nic.name());
+    }
+  }
+
+  void remove(String address) throws IOException, InterruptedException {
+    if (Family.of(address) == Family.IPV4) {
+      tools.run("ip", "addr", "del", address + "/32", "dev", NAME);
+      return;
+    }
+    for (var each : JSON.readTree(tools.run("ip", "-j", "-6", "neigh", "show", "proxy"))) {
+      if (each.path("dst").asText().equals(address)) {
+        tools.run("ip", "neigh", "del", "proxy", address, "dev", each.path("dev").asText());
+      }
+    }
+    tools.run("ip", "addr", "del", address + "/128", "dev", NAME);
+  }
+
+  void delete() throws IOException, InterruptedException {
+    if (JSON.readTree(tools.run("ip", "-j", "link", "show")).findValuesAsText("ifname").contains(NAME)) {
+      tools.run("ip", "link", "del", NAME);
+    }
+  }
+
+  /** Returns the Ethernet interface that has the node's address. */
+  Optional<Nic> findNic(String nodeAddress) throws IOException, InterruptedException {
+    return JSON.readTree(tools.run("ip", "-j", "addr", "show")).valueStream()
+        .filter(link -> link.path("addr_info").valueStream()
+            .anyMatch(each -> each.path("local").asText().equals(nodeAddress)))
+        .filter(link -> link.path("link_type").asText().equals("ether"))
+        .map(link -> new Nic(link.path("ifindex").asInt(), link.path("ifname").asText(),
+            link.path("address").asText(), linkLocal(link))).findFirst();
+  }
+
+  private static Optional<String> linkLocal(JsonNode link) {
+    return link.path("addr_info").valueStream().map(each -> each.path("local").asText())
+        .filter(address -> address.startsWith("fe80:")).findFirst();
+  }
+}

@@ -1,9 +1,0 @@
-package dev.keelson.api.etcd.page;
-
-import dev.keelson.serving.http.HttpCall;
-
-/** Responds to requests for one path. Runs on the event loop; must not block. */
-@FunctionalInterface
-public interface Page {
-  void answer(HttpCall call);
-}

@@ -1,0 +1,32 @@
+package dev.keelson.orchestrator.flow;
+
+import dev.keelson.orchestrator.request.RequestInfo;
+import dev.keelson.orchestrator.user.User;
+import java.util.Set;
+
+/**
+ * A request as flow control sees it.
+ *
+ * @param bytes the estimated size of a list, or of the initial events of a watch; otherwise 0
+ * @param deadline the {@link FlowClock#nanos} at which it stops waiting
+ */
+public record FlowRequest(Flow flow, User user, RequestInfo info, long bytes, long deadline) {
+  private static final Set<String> HEALTH_PATHS = Set.of("/healthz", "/livez", "/readyz");
+
+  boolean isWatch() {
+    return info.verb().equals("watch");
+  }
+
+  boolean isHealthCheck() {
+    return HEALTH_PATHS.contains(info.path());
+  }
+
+  /** Reviews of tokens and permissions are sent as creates, but store nothing. */
+  boolean isWrite() {
+    return switch (info.verb()) {
+      case "get", "list", "watch", "head" -> false;
+      default -> info.target().filter(target -> target.resource().endsWith("accessreviews")
+          || target.resource().equals("tokenreviews")).isEmpty();
+    };
+  }
+}

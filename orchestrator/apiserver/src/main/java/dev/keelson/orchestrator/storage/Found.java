@@ -1,6 +1,0 @@
-package dev.keelson.orchestrator.storage;
-
-import java.util.Optional;
-
-/** The result of reading one key, with the store's revision at the time of the read. */
-public record Found(Optional<Stored> object, long revision) {}

@@ -1,0 +1,28 @@
+package dev.keelson.orchestrator.volume.data;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.List;
+
+/**
+ * A volume in a job.
+ *
+ * @param volume the name of the PersistentVolume
+ * @param origin the PersistentVolume whose repository is used
+ * @param snapshots the parent of a backup, the candidates of a restore, or those to check or forget
+ */
+public record JobItem(String volume, long bytes, boolean sized, String origin, String password, List<String> snapshots,
+    RepositoryOptions handling) {
+  public JobItem {
+    handling = requireNonNullElse(handling, RepositoryOptions.NONE);
+  }
+
+  public JobItem(String volume, long bytes, boolean sized, String origin, String password, List<String> snapshots) {
+    this(volume, bytes, sized, origin, password, snapshots, RepositoryOptions.NONE);
+  }
+
+  @Override
+  public String toString() {
+    return volume;
+  }
+}
