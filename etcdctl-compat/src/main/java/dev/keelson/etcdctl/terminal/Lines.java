@@ -1,7 +1,6 @@
 package dev.keelson.etcdctl.terminal;
 
 import dev.keelson.base.Octets;
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,8 +10,9 @@ import java.util.Optional;
 public final class Lines {
   private final InputStream in;
 
+  /** Reads no byte beyond a line, so that others can read the rest. Long inputs need a buffer. */
   public Lines(InputStream in) {
-    this.in = new BufferedInputStream(in);
+    this.in = in;
   }
 
   /** Returns the next line without its line break, or empty at the end of the input. */

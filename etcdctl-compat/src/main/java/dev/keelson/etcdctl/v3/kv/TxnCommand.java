@@ -8,6 +8,7 @@ import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.terminal.Lines;
 import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.session.Session;
+import java.io.BufferedInputStream;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -27,7 +28,7 @@ final class TxnCommand {
     if (!session.words().isEmpty()) {
       throw Failure.badArguments("txn command does not accept argument");
     }
-    var lines = new Lines(session.terminal().in());
+    var lines = new Lines(new BufferedInputStream(session.terminal().in()));
     var request = TxnRequest.newBuilder();
     prompt(session, "compares:");
     readBlock(lines, line -> request.addCompare(TxnCompare.parse(line)));

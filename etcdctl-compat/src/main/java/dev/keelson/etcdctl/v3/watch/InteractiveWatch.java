@@ -9,6 +9,7 @@ import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.terminal.Lines;
 import dev.keelson.etcdctl.v3.kv.LineWords;
 import dev.keelson.etcdctl.v3.session.Session;
+import java.io.BufferedInputStream;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,7 +30,7 @@ final class InteractiveWatch {
 
   void run() throws InterruptedException {
     session.client();
-    var lines = new Lines(session.terminal().in());
+    var lines = new Lines(new BufferedInputStream(session.terminal().in()));
     while (true) {
       var line = lines.next().orElseThrow(
           () -> new Failure(ExitCode.INVALID_INPUT, "Error reading watch request line: EOF"));
