@@ -132,22 +132,23 @@ final class NodeAgent {
   private final ApiClient client;
   private final ApiClient cluster;
   private final Closer parts;
+  private final AtomicReference<Set<Pressure>> pressures = new AtomicReference<>(Set.of());
   private final SecureRandom random = new SecureRandom();
   private final Readiness readiness = new Readiness();
   private final AgentMetrics metrics = new AgentMetrics();
   private final CompletableFuture<Throwable> fatalError;
-  private final AgentLifecycle agentLifecycle;
+  private final AgentLifecycle lifecycle;
   private final NodeOffline offline;
 
-  NodeAgent(AgentSettings settings, NodeAccess access, Closer parts, AgentLifecycle agentLifecycle) {
+  NodeAgent(AgentSettings settings, NodeAccess access, Closer parts, AgentLifecycle lifecycle) {
     this.settings = settings;
     this.access = access;
     this.client = new RestClient(new MeteredTransport(access.own(), metrics.requests(), ForwardClock.SYSTEM));
     this.cluster = new RestClient(new MeteredTransport(access.cluster(), metrics.requests(), ForwardClock.SYSTEM));
     this.parts = parts;
-    this.agentLifecycle = agentLifecycle;
-    this.fatalError = agentLifecycle.fatalError();
-    this.offline = new NodeOffline(settings, agentLifecycle.flags().startsOffline(), client, random, parts);
+    this.lifecycle = lifecycle;
+    this.fatalError = lifecycle.fatalError();
+    this.offline = new NodeOffline(settings, lifecycle.flags().startsOffline(), client, random, parts);
   }
 
   /** Runs until a fatal error occurs, even one during the start, and returns that error. */
@@ -182,11 +183,10 @@ final class NodeAgent {
     var machine = LinuxMachine.open(MachinePaths.DEFAULT, settings.data());
     var allocatable = machine.allocatable(settings.limits().podsMax(), cgroups.reserve(machine));
     var podGroups = cgroups.open(cri, machine);
-    var pressures = new AtomicReference<Set<Pressure>>(Set.of());
     var selfTest = new NodeSelfTest(settings, readiness, events);
     var health = parts.add(RuntimeHealth.open(cri, pressures::get, readiness));
     var devices = new NodeDevices(settings, parts, metrics);
-    var fenced = parts.add(NodeFencing.open(settings.name(), agentLifecycle.flags(), podGroups, client, events));
+    var fenced = parts.add(NodeFencing.open(settings.name(), lifecycle.flags(), podGroups, client, events));
     var heartbeats = register(machine, runtime, allocatable, health, events, devices.plugins(), fenced);
     health.start(heartbeats::reportNow, new DiskProbe(settings.data()));
     var nodes = watchNodes(heartbeats);
@@ -197,14 +197,13 @@ final class NodeAgent {
     var reports = startStatusWriter();
     var mirrors = parts.add(MirrorPods.start(client, () -> ownNode(nodes), reports::offer, ForwardClock.SYSTEM));
     var staticPods = parts.add(new StaticPods(settings.manifests(), settings.name(), mirrors, ForwardClock.SYSTEM));
-    agentLifecycle.notifyReady();
+    lifecycle.notifyReady();
     archives.awaitImported();
-    var admission = new PreemptingAdmission(agentLifecycle.rejectDuringShutdown(admissionRules(nodes, health, devices)),
-        nodes, settings.name());
-    var node = parts.add(PodNode.start(dependencies, podSettings, new PodNode.Dependencies(
-        offline.reports(staticPods.reports(reports::offer)), events, admission, ForwardClock.SYSTEM,
-        fatalError::complete)));
-    agentLifecycle.supervise(new NodeShutdown(new PodShutdown(node, cri), readiness, reports, () -> ownNode(nodes),
+    var admission = admission(nodes, health, devices);
+    var statusSink = offline.reports(staticPods.reports(reports::offer));
+    var node = parts.add(PodNode.start(dependencies, podSettings,
+        new PodNode.Dependencies(statusSink, events, admission, ForwardClock.SYSTEM, fatalError::complete)));
+    lifecycle.supervise(new NodeShutdown(new PodShutdown(node, cri), readiness, reports, () -> ownNode(nodes),
         new FencedHandover(client, events, nodes.lister()::all)));
     watchPodNetwork(nodes, node);
     devices.report(heartbeats, nodes, node, dependencies.devices());
@@ -231,6 +230,11 @@ final class NodeAgent {
       heartbeats.reportNow();
     }, parts, metrics);
     startServer(cri, pods, maintenance.stats(machine, parts), podGroups.driver(), nodes, dependencies, jobs);
+  }
+
+  private PreemptingAdmission admission(TypedInformer<Node> nodes, RuntimeHealth health, NodeDevices devices) {
+    var rules = lifecycle.rejectDuringShutdown(admissionRules(nodes, health, devices));
+    return new PreemptingAdmission(rules, nodes, settings.name());
   }
 
   private boolean awaitCluster(Heartbeats heartbeats, StatusWriter reports, PodDependencies dependencies,
@@ -416,7 +420,7 @@ final class NodeAgent {
       TypedInformer<Node> nodes, PodDependencies dependencies, VolumeService jobs) throws IOException {
     var volumes = dependencies.volumes();
     var credentials = new ServingIdentity(settings);
-    var certificate = parts.add(credentials.certificate(client, agentLifecycle.flags().certificateRequests()));
+    var certificate = parts.add(credentials.certificate(client, lifecycle.flags().certificateRequests()));
     var serverSettings = new NodeServerSettings(settings.name(), credentials.listenAddress(), certificate.initial(),
         credentials.caCertificates(), Path.of("/var/log"), credentials.configuration(driver), settings.flags());
     var volumeMetrics = new VolumeMetrics(volumes, ForwardClock.SYSTEM, task -> Threads.startPlatform("claims", task));

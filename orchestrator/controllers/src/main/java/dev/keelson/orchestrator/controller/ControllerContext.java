@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.controller;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.informer.Informers;
 import java.time.InstantSource;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -21,6 +21,6 @@ public record ControllerContext(ApiClient client, Informers informers, EventReco
   /** Creates a context that sends the requests of a batch concurrently, on virtual threads. */
   public ControllerContext(
       ApiClient client, Informers informers, EventRecorder events, InstantSource clock, RandomGenerator random) {
-    this(client, informers, events, clock, random, Executors::newVirtualThreadPerTaskExecutor);
+    this(client, informers, events, clock, random, () -> Threads.executor("controller request"));
   }
 }
