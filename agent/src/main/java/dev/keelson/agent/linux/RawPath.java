@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * A path or file name as the kernel has it: bytes in no particular encoding. A {@link DocumentPath} holds any bytes
+ * A path or file name as the kernel has it: bytes in no particular encoding. A {@link Path} holds any bytes
  * too, but loses them when it is converted to or from a string. Its URI keeps them.
  */
 public final class RawPath {

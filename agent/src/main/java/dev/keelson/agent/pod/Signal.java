@@ -75,7 +75,7 @@ public sealed interface Signal {
   /** The container's process runs, and its postStart hook begins. The container counts as running after the hook. */
   record PostStartBegan(String container) implements Signal {}
 
-  /** The container ran, but its postStart hook failed, so it was stopped. Comes instead of {@link ProcessInputs}. */
+  /** The container ran, but its postStart hook failed, so it was stopped. Sent instead of {@link Started}. */
   record PostStartFailed(String container, String message, Instance instance, ContainerExit end) implements Signal {}
 
   /** A container that is older than this agent was created from this image, as the pod's spec named it then. */

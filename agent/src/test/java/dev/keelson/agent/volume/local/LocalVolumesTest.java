@@ -24,7 +24,7 @@ final class LocalVolumesTest {
        'spec': {'storageClassName': 'local'}}""";
 
   /**
-   * There are more bad claims than workers. A uid with a zero byte makes {@code DocumentPath} throw an unchecked
+   * There are more bad claims than workers. A uid with a zero byte makes {@code Path} throw an unchecked
    * exception.
    */
   @Test

@@ -23,7 +23,7 @@ public final class Budget {
     left = -1;
   }
 
-  /** Deducts a cost, and throws {@link CpuBreakdown} if it exceeds the remaining budget. */
+  /** Deducts a cost, and throws {@link Spent} if it exceeds the remaining budget. */
   public void spend(long units) {
     left -= units;
     if (left < 0) {

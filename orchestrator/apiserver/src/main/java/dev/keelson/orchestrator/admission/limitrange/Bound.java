@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * Compares the requests and limits of a container, pod or claim with a LimitRange; messages are kube-apiserver's.
  *
- * @param type the limit type: {@code NftSet}, {@code Pod}, {@code PersistentVolumeClaim}
+ * @param type the limit type: {@code Container}, {@code Pod}, {@code PersistentVolumeClaim}
  */
 record Bound(String type, Amounts requests, Amounts limits) {
   Optional<String> min(String name, Quantity min) {

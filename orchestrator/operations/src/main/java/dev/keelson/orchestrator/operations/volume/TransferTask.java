@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.volume.data.Job;
 sealed interface TransferTask {
   record Run(String node, Job.Kind job) implements TransferTask {}
 
-  /** Like {@link RunTranslator}, but does not wait for an absent agent, which cleans up by itself when it returns. */
+  /** Like {@link Run}, but does not wait for an absent agent, which cleans up by itself when it returns. */
   record CleanUp(String node, Job.Kind job) implements TransferTask {}
 
   record CreateClaim() implements TransferTask {}
