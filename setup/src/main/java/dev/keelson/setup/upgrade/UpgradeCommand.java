@@ -129,7 +129,7 @@ public final class UpgradeCommand implements Callable<Integer> {
       print("Nothing was changed.");
       return;
     }
-    if (plan.isInProgress()) {
+    if (plan.inProgress()) {
       if (!"off".equals(System.getenv("KEELSON_BACKUP"))) {
         BackupCommand.saveBeforeUpgrade(this::print);
       }

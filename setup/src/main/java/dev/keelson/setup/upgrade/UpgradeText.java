@@ -48,14 +48,14 @@ final class UpgradeText {
     var lines = new ArrayList<String>();
     for (var step : plan.steps()) {
       boolean changed = step.state() == State.DONE && !step.from().equals(plan.version());
-      if (changed || (step.state() == State.INSTALLING && plan.isInProgress())) {
+      if (changed || (step.state() == State.INSTALLING && plan.inProgress())) {
         lines.add(step.machine().name() + ": installing " + plan.version());
       }
       if (changed) {
         lines.add(step.machine().name() + ": runs " + plan.version());
       }
     }
-    if (plan.isInProgress() && !plan.stepsIn(State.STAGING).isEmpty()) {
+    if (plan.inProgress() && !plan.stepsIn(State.STAGING).isEmpty()) {
       lines.add("Waiting for the machines to check version " + plan.version());
     }
     if (!plan.waitingFor().isEmpty()) {

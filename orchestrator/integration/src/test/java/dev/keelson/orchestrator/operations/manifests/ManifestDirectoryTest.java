@@ -426,7 +426,7 @@ final class ManifestDirectoryTest {
     two.write("app.yaml", maps("a=new"));
     var overtaken = new AtomicInteger();
     var slow = machine(intercepted((method, arguments) -> {
-      if (method.matches("patch|deleteIfThere") && arguments.startsWith("[configmaps")) {
+      if (method.matches("patch|deleteIfExists") && arguments.startsWith("[configmaps")) {
         overtaken.incrementAndGet();
         settle(two);
       }

@@ -169,7 +169,7 @@ final class UpgradeRoutesTest {
     try (var _ = UpgradeDriver.start(stored, survey, () -> true, events, Workers.SYSTEM)) {
       admin.post(UpgradeRoutes.PATH, request("a", false));
       var patience = new Patience();
-      while (stored.read().orElseThrow().isInProgress() || !new FileCatalog(admin).read().isEmpty()) {
+      while (stored.read().orElseThrow().inProgress() || !new FileCatalog(admin).read().isEmpty()) {
         assertTrue(patience.lasts(), () -> stored.read().toString());
       }
     }

@@ -56,7 +56,7 @@ final class NextStep {
     boolean busy = !plan.stepsIn(State.INSTALLING).isEmpty()
         || observations.stream().anyMatch(seen -> seen.machine().role() != Role.NODE && seen.isInstalling());
     // Every machine that runs has accepted its package before the first one changes.
-    if (next.isEmpty() || !updated.isInProgress() || !updated.stepsIn(State.STAGING).isEmpty() || busy) {
+    if (next.isEmpty() || !updated.inProgress() || !updated.stepsIn(State.STAGING).isEmpty() || busy) {
       return updated;
     }
     return quorum.obstacle(next.get().machine()).map(obstacle -> plan.with(steps, obstacle)).orElseGet(() -> plan.with(

@@ -46,7 +46,7 @@ public record Upgrade(String id, String version, List<OfferedPackage> packages, 
   }
 
   /** Whether a machine may still get an order. */
-  public boolean isInProgress() {
+  public boolean inProgress() {
     return phase() == Phase.RUNNING || phase() == Phase.WAITING;
   }
 
@@ -75,7 +75,7 @@ public record Upgrade(String id, String version, List<OfferedPackage> packages, 
 
   /** Adds it to {@code keelson status}, unless it is complete or cancelled. */
   public void addTo(Report report) {
-    if (isInProgress() || phase() == Phase.STOPPED) {
+    if (inProgress() || phase() == Phase.STOPPED) {
       var count = ": " + stepsIn(State.DONE).size() + " of " + steps.size() + " machines done"
           + (stepsIn(State.OFF).isEmpty() ? "" : ", " + stepsIn(State.OFF).size() + " off")
           + (waitingFor.isEmpty() ? "" : "; " + waitingFor);
@@ -86,7 +86,7 @@ public record Upgrade(String id, String version, List<OfferedPackage> packages, 
 
   /** Returns the machine's current order; empty if it has nothing to do now. */
   Optional<UpgradeOrder> orderFor(Predicate<Machine> machine) {
-    return steps.stream().filter(step -> machine.test(step.machine()) && step.state().isActive() && isInProgress())
+    return steps.stream().filter(step -> machine.test(step.machine()) && step.state().isActive() && inProgress())
         .findFirst().map(step -> {
           boolean install = step.state() == State.INSTALLING;
           if (rollback()) {

@@ -72,7 +72,7 @@ final class UpgradeDriver {
   private Next step() {
     idle = false;
     var plan = stored.read();
-    if (plan.isEmpty() || !plan.get().isInProgress()) {
+    if (plan.isEmpty() || !plan.get().inProgress()) {
       plan.ifPresent(_ -> syncCatalog());
       idle = true;
       return Next.idle();
@@ -108,7 +108,7 @@ final class UpgradeDriver {
     var catalog = new FileCatalog(poller.client());
     var listed = catalog.read(); // before the plan, so that the files of a newer plan are never removed
     var wanted = new HashMap<String, SharedFile>();
-    stored.read().filter(Upgrade::isInProgress).ifPresent(plan -> plan.packages()
+    stored.read().filter(Upgrade::inProgress).ifPresent(plan -> plan.packages()
         .forEach(offered -> wanted.put(FILE_PREFIX + plan.id() + "/" + offered.file().sha256(), offered.file())));
     if (!listed.entrySet().containsAll(wanted.entrySet())) {
       catalog.put(wanted);

@@ -39,7 +39,7 @@ record UpgradePlanner(List<MemberHealth> members, List<Observation> machines, Op
     var ordered = !goal.rollback() ? machines.stream()
         : machines.stream().sorted(Comparator.comparing(seen -> seen.machine().role() != Role.NODE));
     var plan = goal.with(ordered.map(seen -> NextStep.initialStep(goal, seen)).toList(), "");
-    if (plan.isInProgress()) {
+    if (plan.inProgress()) {
       checkServers(plan);
     }
     return plan;

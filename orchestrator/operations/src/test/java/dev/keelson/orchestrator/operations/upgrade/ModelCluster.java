@@ -64,7 +64,7 @@ final class ModelCluster {
   }
 
   Upgrade settle() {
-    for (int i = 0; i < 100 && last.orElseThrow().isInProgress(); i++) {
+    for (int i = 0; i < 100 && last.orElseThrow().inProgress(); i++) {
       turn(NextStep.RECONNECT_TIMEOUT);
     }
     return last.orElseThrow();

@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.operations.shared.Records;
 import dev.keelson.orchestrator.operations.upgrade.Step.State;
 import dev.keelson.orchestrator.operations.upgrade.Upgrade.Phase;
 import dev.keelson.orchestrator.upgrade.MachineReport;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -161,5 +164,14 @@ final class UpgradePlanTest {
     refuses(cluster, "data format 5, and 2 reads formats up to 4");
     cluster.format = 4;
     assertEquals(Phase.RUNNING, cluster.start().phase());
+  }
+
+  /** Jackson would also store the result of a method such as {@code isDone()}. */
+  @Test
+  void the_stored_plan_has_only_its_components() {
+    var stored = Records.encode(new Upgrade("a", "2", List.of(), List.of(), "", false, Map.of()));
+    assertEquals("""
+        {"id":"a","version":"2","packages":[],"steps":[],"waitingFor":"","cancelled":false,"formats":{}}""",
+        new String(stored, StandardCharsets.UTF_8));
   }
 }
