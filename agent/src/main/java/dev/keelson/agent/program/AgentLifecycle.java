@@ -7,7 +7,6 @@ import dev.keelson.agent.network.balancer.BalancerRemoval;
 import dev.keelson.agent.network.proxy.HealthPort;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.runtime.PodAdmission;
-import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ClientProgram;
 import dev.keelson.serving.lifecycle.Closer;
@@ -66,10 +65,7 @@ final class AgentLifecycle {
       CarrierThreads.growOnDemand();
       var life = new AgentLifecycle(flags);
       atExit.add(life::stop);
-      Workers.SYSTEM.named("start timeout").onPlatformThread().firstAfter(START_TIMEOUT).start(() -> {
-        life.notifyReady();
-        return Next.done();
-      });
+      Workers.SYSTEM.named("start timeout").onPlatformThread().once(START_TIMEOUT, life::notifyReady);
       start.start(life.parts, life);
     });
   }

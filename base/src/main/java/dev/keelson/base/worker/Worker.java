@@ -162,6 +162,10 @@ public final class Worker implements AutoCloseable {
     return ended.await(TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS);
   }
 
+  public void awaitEnd() throws InterruptedException {
+    ended.await();
+  }
+
   public boolean hasEnded() {
     return ended.getCount() == 0;
   }

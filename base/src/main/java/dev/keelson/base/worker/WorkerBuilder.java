@@ -95,6 +95,14 @@ public final class WorkerBuilder {
     return build(Next::idle);
   }
 
+  /** Starts a worker that runs an action after a delay, and ends when the action has succeeded. */
+  public Worker once(Duration delay, Action action) {
+    return firstAfter(delay).start(() -> {
+      action.run();
+      return Next.done();
+    });
+  }
+
   public Worker start(Task task) {
     var worker = build(task);
     worker.start();

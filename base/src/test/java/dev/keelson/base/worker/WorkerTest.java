@@ -38,6 +38,14 @@ final class WorkerTest {
   }
 
   @Test
+  void runs_a_delayed_action_once() {
+    var worker = builder.once(ofSeconds(2), () -> note("run"));
+    workers.advance(ofSeconds(9));
+    assertEquals(List.of("run@2"), log);
+    assertTrue(worker.hasEnded());
+  }
+
+  @Test
   void several_wakes_cause_one_run_and_the_earliest_time_counts() {
     var worker = builder.start(noting(Next.idle()));
     workers.advance(ofSeconds(1));

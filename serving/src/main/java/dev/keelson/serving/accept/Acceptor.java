@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,7 +68,7 @@ public final class Acceptor {
   public void run() throws InterruptedException {
     var worker = Workers.SYSTEM.named("accept").onPlatformThread().start(this::acceptNext);
     try {
-      var _ = worker.awaitEnd(ChronoUnit.FOREVER.getDuration());
+      worker.awaitEnd();
     } finally {
       worker.cancel();
     }

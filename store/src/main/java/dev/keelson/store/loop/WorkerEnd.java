@@ -1,7 +1,6 @@
 package dev.keelson.store.loop;
 
 import dev.keelson.base.worker.Worker;
-import java.time.Duration;
 
 /** Waits for a worker that uses RocksDB to end. Closing the database under it would crash the process. */
 public final class WorkerEnd {
@@ -12,7 +11,7 @@ public final class WorkerEnd {
     boolean interrupted = false;
     while (!worker.hasEnded()) {
       try {
-        var _ = worker.awaitEnd(Duration.ofDays(1));
+        worker.awaitEnd();
       } catch (InterruptedException _) {
         interrupted = true;
       }

@@ -5,7 +5,6 @@ import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -128,7 +127,7 @@ public final class Loop implements AutoCloseable {
   public void close() {
     worker.cancel();
     try {
-      var _ = worker.awaitEnd(ChronoUnit.FOREVER.getDuration());
+      worker.awaitEnd();
     } catch (InterruptedException interruption) {
       Thread.currentThread().interrupt();
     }

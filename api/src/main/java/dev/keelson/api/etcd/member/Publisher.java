@@ -1,7 +1,6 @@
 package dev.keelson.api.etcd.member;
 
 import dev.keelson.base.GoDuration;
-import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.raft.Replica;
 import dev.keelson.raft.ReplicationException;
@@ -68,10 +67,7 @@ public final class Publisher {
     }
     var due = new CompletableFuture<Void>();
     var published = due.thenCompose(_ -> publish(announcement.name(), announcement.clientUrls()));
-    Workers.SYSTEM.named("publish retry").firstAfter(RETRY_PAUSE).start(() -> {
-      due.complete(null);
-      return Next.done();
-    });
+    Workers.SYSTEM.named("publish retry").once(RETRY_PAUSE, () -> due.complete(null));
     return published;
   }
 }

@@ -203,10 +203,7 @@ final class Feed implements AutoCloseable {
 
   /** Keeps parsed objects alive for authorization and informers, which need them next; entries hold them weakly. */
   private static void hold(List<Object> trees) {
-    Workers.SYSTEM.named("hold-trees").firstAfter(Limits.TREE_RETENTION).start(() -> {
-      trees.clear();
-      return Next.done();
-    });
+    Workers.SYSTEM.named("hold-trees").once(Limits.TREE_RETENTION, trees::clear);
   }
 
   private void restart(CacheSnapshot next) {

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.relay;
 
-import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.serving.http.Header;
@@ -53,10 +52,7 @@ public final class BackendConnection implements AutoCloseable {
 
   /** Closes this connection after {@code limit}, unless the watchdog is closed first. */
   Watchdog closeAfter(Duration limit) {
-    var worker = Workers.SYSTEM.named("watchdog").firstAfter(limit).start(() -> {
-      close();
-      return Next.done();
-    });
+    var worker = Workers.SYSTEM.named("watchdog").once(limit, this::close);
     return worker::cancel;
   }
 

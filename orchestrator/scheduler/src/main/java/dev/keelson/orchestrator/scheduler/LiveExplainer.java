@@ -2,7 +2,6 @@ package dev.keelson.orchestrator.scheduler;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.client.informer.Informers;
@@ -87,10 +86,7 @@ public final class LiveExplainer implements AutoCloseable {
     } finally {
       long request = ++requests;
       lock.unlock();
-      Workers.SYSTEM.named("explainer linger").firstAfter(Limits.EXPLANATION_LINGER).start(() -> {
-        closeIfIdle(request);
-        return Next.done();
-      });
+      Workers.SYSTEM.named("explainer linger").once(Limits.EXPLANATION_LINGER, () -> closeIfIdle(request));
     }
   }
 

@@ -32,7 +32,6 @@ import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -125,7 +124,7 @@ public final class LiveScheduler implements AutoCloseable {
   public void close() {
     worker.cancel();
     try {
-      var _ = worker.awaitEnd(ChronoUnit.FOREVER.getDuration());
+      worker.awaitEnd();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

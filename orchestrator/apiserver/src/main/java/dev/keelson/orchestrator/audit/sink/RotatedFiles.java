@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -122,7 +121,7 @@ final class RotatedFiles implements AutoCloseable {
   public void close() {
     worker.post(worker::cancel);
     try {
-      var _ = worker.awaitEnd(ChronoUnit.FOREVER.getDuration());
+      worker.awaitEnd();
     } catch (InterruptedException interrupted) {
       worker.cancel();
       Thread.currentThread().interrupt();

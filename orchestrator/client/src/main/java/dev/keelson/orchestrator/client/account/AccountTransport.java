@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.client.account;
 
-import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
@@ -155,10 +154,7 @@ public final class AccountTransport implements Transport, AutoCloseable {
     var current = credentials;
     credentials = fresh;
     if (current != null) { // let writes in flight finish, or their outcome would be unknown
-      Workers.SYSTEM.named("replaced token").firstAfter(DRAIN_TIME).start(() -> {
-        current.closing().run();
-        return Next.done();
-      });
+      Workers.SYSTEM.named("replaced token").once(DRAIN_TIME, current.closing()::run);
     }
     return fresh.servers();
   }
