@@ -27,6 +27,7 @@ final class TidyTest {
   private static final String FIX_NOTE = "FIX" + "ME";
   private static final Pattern OPEN_NOTE = Pattern.compile("\\bTO" + "DO\\b(?!\\s*\\(?#\\d)");
   private static final Pattern SUPPRESSION = Pattern.compile("@Suppress" + "Warnings");
+  private static final Pattern OF_FRAGMENT = Pattern.compile("(/\\*\\*|//) Of |@param \\w+ [Oo]f ");
   private static final Pattern SKIPPED_TEST = Pattern.compile("@(Dis" + "abled|Ig" + "nore)\\b");
 
   /** Kubernetes' field managers and Java's key managers are called so by everybody. */
@@ -68,6 +69,12 @@ final class TidyTest {
   @Test
   void names_of_types_are_not_vague() {
     none(sources.wrongLines(sources.java(), line -> VAGUE_NAME.matcher(line).find(), "name it for what it does"));
+  }
+
+  @Test
+  void no_comment_is_a_fragment_that_begins_with_of() {
+    var main = sources.java().filter(file -> file.toString().contains("/src/main/"));
+    none(sources.wrongLines(main, line -> OF_FRAGMENT.matcher(line).find(), "write a sentence, or name the thing"));
   }
 
   @Test

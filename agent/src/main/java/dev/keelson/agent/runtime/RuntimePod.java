@@ -29,7 +29,7 @@ final class RuntimePod extends TrackedPod {
   final TaskState taskState = new TaskState();
   /** Limits the pod's concurrent pulls: it may have thousands of containers, and each pull parses its secrets. */
   final Semaphore pulls = new Semaphore(4, true);
-  /** Limits the pod's results that wait for the loop, where each takes time in proportion to the pod's size. */
+  /** Limits how many results this pod may queue for the loop, because each takes longer for a larger pod. */
   final Semaphore loopPermits = new Semaphore(16, true);
   /** The ids of the images that the pod may mount without another check of its credentials. Thread-safe. */
   final Set<String> volumeImages = ConcurrentHashMap.newKeySet();
@@ -43,6 +43,7 @@ final class RuntimePod extends TrackedPod {
   private final Map<String, RuntimeContainer> containers = new HashMap<>();
   private SandboxState sandbox;
   private int sandboxAttempts;
+  /** Whether the node has stopped tracking the pod. */
   private boolean gone;
 
   /** Owned by the pod's {@link #tasks}, not by the loop: each task sees what the one before it has left. */

@@ -45,7 +45,7 @@ final class Forwarder {
       return check.isAdministrator(connection);
     }
     var origin = connectionOf(client);
-    // After a reset, the check may have seen another client that has the same port.
+    // After a TCP reset, another client can reuse the port, so this socket must still be open and be the only match.
     return check.isAdministrator(origin)
         && clients.values().stream().filter(each -> connectionOf(each).equals(origin)).count() == 1
         && !client.isClosed();

@@ -45,8 +45,9 @@ public sealed interface Target {
       case Kubeconfigs cluster -> Servers.of(cluster.files(), List.of(), Servers.LONG_TIMEOUT);
       case Server server -> server.open(Servers.LONG_TIMEOUT);
       case Node _ -> fromEnvironment(System.getenv())
-          .orElseThrow(() -> new UserError("this machine is not a server, so it "
-          + consequence + "; run the command on a server, or give --kubeconfig")).connect(consequence);
+          .orElseThrow(() -> new UserError("this machine is not a server, so it " + consequence
+              + "; run the command on a server, or give --kubeconfig"))
+          .connect(consequence);
     };
   }
 

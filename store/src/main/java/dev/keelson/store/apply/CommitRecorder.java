@@ -17,7 +17,7 @@ final class CommitRecorder {
   private final long revision;
   private final List<Event> events = new ArrayList<>(1);
   private long bytes;
-  private boolean spilled;
+  private boolean eventsDropped;
 
   CommitRecorder(Draft draft, long revision) {
     this.draft = draft;
@@ -34,17 +34,17 @@ final class CommitRecorder {
   }
 
   Commit commit() {
-    return new Commit(revision, events, spilled);
+    return new Commit(revision, events, eventsDropped);
   }
 
   private void record(Event.Kind kind, KeyValue kv, @Nullable Version superseded) {
-    if (spilled) {
+    if (eventsDropped) {
       return;
     }
     var event = new Event(kind, kv, previous(superseded));
     bytes += kv.wireSize() + event.previous().map(KeyValue::wireSize).orElse(0);
     if (events.size() == Limits.COMMIT_EVENTS_HELD_MAX || bytes > Limits.COMMIT_BYTES_HELD_MAX) {
-      spilled = true;
+      eventsDropped = true;
       events.clear();
       return;
     }

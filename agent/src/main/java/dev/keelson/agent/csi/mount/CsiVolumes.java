@@ -28,7 +28,7 @@ public final class CsiVolumes implements AutoCloseable {
   private final MountContext services;
   private final Statistics statistics;
 
-  /** Guards the fields below, and the workers. Never held during a call or a request. */
+  /** Guards the fields below, and the workers. Never held during a CSI call or an API request. */
   private final Object lock = new Object();
   private final Map<VolumeId, VolumeWorker> workers = new HashMap<>();
   private final Map<String, List<VolumeUse>> usesByPod = new HashMap<>();
@@ -154,7 +154,9 @@ public final class CsiVolumes implements AutoCloseable {
     }
   }
 
-  /** Waits until the named volumes, as far as requested, are mounted. Failures are recorded as events. */
+  /**
+   * Waits until the named volumes are mounted. Ignores those that were not requested. Failures are recorded as events.
+   */
   public void awaitMounted(String podUid, Collection<String> names, Duration limit)
       throws CsiFailure, InterruptedException {
     synchronized (lock) {

@@ -85,7 +85,7 @@ final class HostPorts {
     }
     mappings.forEach(each -> text.append("add rule %s host-ports %s dnat to %s:%s\n"
         .formatted(table, each.match(), ipv6 ? "[" + each.address() + "]" : each.address(), each.port())));
-    // A pod cannot respond to its own address or to the node's loopback.
+    // Hairpin and loopback traffic is masqueraded, because otherwise the replies would never leave the pod.
     mappings.stream().map(Mapping::address).distinct().forEach(address -> text.append(
         "add rule %1$s postrouting %2$s saddr { %3$s } %2$s daddr %4$s masquerade\n"
             .formatted(table, ip, ipv6 ? address : address + ", 127.0.0.0/8", address)));

@@ -7,7 +7,7 @@
  * function of the nodes and of the results of {@link dev.keelson.agent.network.podnetwork.PathProbe}. The worker "rules
  * of the pod network" makes all changes; the probe has its own workers.
  *
- * <p>Must not know: services, pods.
+ * <p>Must not know: services, the container runtime.
  */
 @NullMarked
 package dev.keelson.agent.network.podnetwork;

@@ -27,8 +27,9 @@ record ProcessResult(int code, String errors) {
   static ProcessResult await(Process process, Consumer<String> output, Consumer<String> error)
       throws InterruptedException {
     var errors = new StringBuilder();
-    var readers = List.of(read(process.getInputStream(), output), read(process.getErrorStream(), error.andThen(
-        line -> errors.append(line).append('\n').delete(0, Math.max(0, errors.length() - KEPT_CHARACTERS)))));
+    var keepErrors = error.andThen(
+        line -> errors.append(line).append('\n').delete(0, Math.max(0, errors.length() - KEPT_CHARACTERS)));
+    var readers = List.of(read(process.getInputStream(), output), read(process.getErrorStream(), keepErrors));
     try {
       int code = process.waitFor();
       for (var reader : readers) {

@@ -90,7 +90,9 @@ record SessionHandler(Auth auth, Sessions sessions) {
     }
   }
 
-  /** @param byPassword false if there is nothing to log in to or out of */
+  /**
+   * @param byPassword false if authentication is disabled, or a client certificate identifies the user
+   */
   private static ObjectNode document(Optional<String> user, boolean byPassword) {
     var document = JSON.createObjectNode().put("mode", MODE).putNull("user");
     user.ifPresent(name -> document.putObject("user").put("name", name).putArray("groups"));

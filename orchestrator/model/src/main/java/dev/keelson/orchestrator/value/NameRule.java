@@ -31,10 +31,11 @@ public enum NameRule {
 
   /** Checks a {@code generateName}, which may end with a dash because a suffix follows. */
   public List<String> prefixProblems(String prefix) {
-    return this == PATH_SEGMENT ? Names.pathPrefixErrors(prefix) : problems(withoutLastDash(prefix));
+    return this == PATH_SEGMENT ? Names.pathPrefixErrors(prefix) : problems(maskTrailingDash(prefix));
   }
 
-  private static String withoutLastDash(String prefix) {
+  /** Like Kubernetes, this also drops the character before the dash. */
+  private static String maskTrailingDash(String prefix) {
     return prefix.length() > 1 && prefix.endsWith("-") ? prefix.substring(0, prefix.length() - 2) + "a" : prefix;
   }
 }

@@ -268,7 +268,7 @@ final class SchedulingCycle implements AutoCloseable {
       state.forget(pod.uid());
       queue.changed(new Change.PodGone(pod.on(node)), now);
     }
-    // In any case, it is known now whether the pod has a node, was deleted, or must be tried again.
+    // The queue ignores this if the pod was bound or deleted meanwhile.
     queue.retry(pod.uid(), now);
   }
 

@@ -23,7 +23,10 @@ final class UnreadyPods {
   private final InstantSource clock;
   private final Lister<Pod> pods;
 
-  /** The Ready transition for which each node's pods were marked. After that, the kubelet's reports count again. */
+  /**
+   * By node, the time of the Ready transition at which its pods were marked. They are marked once for each, so that the
+   * kubelet's later reports stand.
+   */
   private final Map<String, String> marked = new ConcurrentHashMap<>();
 
   UnreadyPods(ControllerContext context) {
@@ -55,8 +58,8 @@ final class UnreadyPods {
   private void markNotReady(Pod pod) {
     var desired = pod.copy();
     var ready = pod.status().condition("Ready").orElseThrow();
-    var condition = Conditions.put(desired.editStatus(), new Condition("Ready", "False",
-        ready.reason(), ready.message()), clock.instant());
+    var condition = Conditions.put(desired.editStatus(),
+        new Condition("Ready", "False", ready.reason(), ready.message()), clock.instant());
     Conditions.stampGeneration(condition, pod);
     events.record(pod, EventType.WARNING, "NodeNotReady", "Node is not ready");
     try {
