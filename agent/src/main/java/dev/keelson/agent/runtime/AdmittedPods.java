@@ -93,6 +93,6 @@ final class AdmittedPods {
   }
 
   private static boolean hasEndedOrGone(RuntimePod pod) {
-    return pod.isGone() || pod.run().hasEnded();
+    return pod.isDeleted() || pod.run().hasEnded();
   }
 }

@@ -153,7 +153,7 @@ final class ContainerActions {
   /** The container is registered before the signal, because the state machine may stop it at once. */
   private void onStarted(RuntimePod pod, Running running, ContainerOperations.Started started) {
     var name = running.spec().name();
-    if (pod.isGone()) {
+    if (pod.isDeleted()) {
       pod.deactivate(name);
       return; // The queued task that removes the pod also removes this container.
     }

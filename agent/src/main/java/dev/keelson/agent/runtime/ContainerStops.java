@@ -98,7 +98,7 @@ final class ContainerStops {
 
   /** If the pod is terminating, stops liveness probes, aborts a start, and runs the sidecars' preStop hooks. */
   void advanceTermination(RuntimePod pod) {
-    if (pod.isGone()) {
+    if (pod.isDeleted()) {
       interruptStart(pod, signalSender.now());
       return;
     }

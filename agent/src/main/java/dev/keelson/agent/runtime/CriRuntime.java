@@ -222,7 +222,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   /** The pod may have been force-deleted, so its containers may still be running. */
   @Override
   public void podDeleted(RuntimePod pod) {
-    pod.markGone();
+    pod.markDeleted();
     podDependencies.prober().forget(pod.pod());
     references.release(pod);
     sandboxes.removeDeletedPod(pod, containers.stopDeletedPod(pod));

@@ -29,7 +29,7 @@ final class PinnedReferences {
   }
 
   private void fetch(RuntimePod pod) {
-    if (pod.isGone() || pod.run().hasEnded()) {
+    if (pod.isDeleted() || pod.run().hasEnded()) {
       return;
     }
     var object = pod.pod();

@@ -43,8 +43,7 @@ final class RuntimePod extends TrackedPod {
   private final Map<String, RuntimeContainer> containers = new HashMap<>();
   private SandboxState sandbox;
   private int sandboxAttempts;
-  /** Whether the node has stopped tracking the pod. */
-  private boolean gone;
+  private boolean deleted;
 
   /** Owned by the pod's {@link #tasks}, not by the loop: each task sees what the one before it has left. */
   static final class TaskState {
@@ -63,12 +62,12 @@ final class RuntimePod extends TrackedPod {
     this.sandboxAttempts = sandboxAttempts;
   }
 
-  boolean isGone() {
-    return gone;
+  boolean isDeleted() {
+    return deleted;
   }
 
-  void markGone() {
-    gone = true;
+  void markDeleted() {
+    deleted = true;
   }
 
   Optional<String> sandboxId() {

@@ -153,13 +153,13 @@ final class SandboxActions {
   }
 
   private void retry(RuntimePod pod) {
-    if (!pod.run().hasEnded() && !pod.isGone()) {
+    if (!pod.run().hasEnded() && !pod.isDeleted()) {
       prepare(pod);
     }
   }
 
   private void onCreated(RuntimePod pod, Sandbox sandbox) {
-    if (pod.isGone() || pod.run().hasEnded()) {
+    if (pod.isDeleted() || pod.run().hasEnded()) {
       return; // The queued task that removes the pod also removes this sandbox.
     }
     pod.sandboxReady(sandbox.id());
@@ -250,7 +250,7 @@ final class SandboxActions {
    */
   private void retryCleanUp(RuntimePod pod) {
     signalSender.postDelayed(RETRY, () -> {
-      if (!pod.isGone()) {
+      if (!pod.isDeleted()) {
         cleanUp(pod);
       }
     });

@@ -9,7 +9,7 @@ public enum NameRule {
   /** DNS-1035: services. */
   OLD_LABEL,
   PATH_SEGMENT,
-  /** A path segment, where {@code generateName} must be a complete one too. Used by roles and bindings. */
+  /** For roles and bindings: a path segment. {@code generateName} is validated as a whole name, not as a prefix. */
   RBAC,
   /** An IP address in canonical form. */
   ADDRESS,
