@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -42,11 +41,9 @@ record SliceUnits(Path run, Systemctl systemctl) {
 
   private static String execute(List<String> arguments) throws IOException {
     var command = Stream.concat(Stream.of("systemctl"), arguments.stream()).toArray(String[]::new);
-    var failures = new AtomicInteger();
     try {
-      return Wait.forever().every(RETRY_DELAY).retrying(
-          failed -> failed instanceof ToolFailure && failures.incrementAndGet() < ATTEMPTS,
-          () -> Tools.HOST.run(command));
+      return Wait.forAttempts(ATTEMPTS).every(RETRY_DELAY)
+          .retrying(ToolFailure.class::isInstance, () -> Tools.HOST.run(command));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while running " + String.join(" ", command));

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,21 +66,18 @@ public final class AddressDetection implements AutoCloseable {
   static AddressDetection await(Routing routing, Path data, Time clock) throws InterruptedException {
     var marker = data.resolve(FALLBACK_FILE);
     var waitedBefore = Files.exists(marker) ? IPV4_WAIT : Duration.ZERO;
-    var polls = new AtomicInteger();
-    AddressDetection found = Wait.forever().every(POLL).on(clock)
-        .untilPresent(() -> chooseOrWarn(routing, waitedBefore.plus(POLL.multipliedBy(polls.getAndIncrement()))))
-        .orElseThrow();
-    writeMarker(marker, found.provisional && routing.towardsServer().isEmpty());
-    return found;
-  }
-
-  private static Optional<AddressDetection> chooseOrWarn(Routing routing, Duration waited) {
-    var found = choose(routing, waited);
-    if (found.isEmpty() && waited.toMillis() % IPV4_WAIT.toMillis() == 0) {
-      LOG.warn("Waiting for an IP address: this machine has no IPv4 default route and no network route to its API"
-          + " server; bring up the network, or set --node-ip");
+    for (var polls = Wait.forever().every(POLL).on(clock).start(); ; polls.awaitNext()) {
+      var waited = waitedBefore.plus(POLL.multipliedBy(polls.failures()));
+      var found = choose(routing, waited);
+      if (found.isPresent()) {
+        writeMarker(marker, found.get().provisional && routing.towardsServer().isEmpty());
+        return found.get();
+      }
+      if (waited.toMillis() % IPV4_WAIT.toMillis() == 0) {
+        LOG.warn("Waiting for an IP address: this machine has no IPv4 default route and no network route to its API"
+            + " server; bring up the network, or set --node-ip");
+      }
     }
-    return found;
   }
 
   /** Only logs a failure, because the agent must also start on a full disk. */

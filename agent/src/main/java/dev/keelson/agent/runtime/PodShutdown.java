@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,9 +26,10 @@ public record PodShutdown(PodNode node, Cri cri) {
   /** Stops the selected pods at the same time. Returns when they have stopped, or their time is over. */
   public void stop(Predicate<Pod> selected, Duration graceMax) throws InterruptedException {
     var signalled = new HashSet<String>();
-    var polls = new AtomicInteger();
-    Wait.forever().every(POLL)
-        .until(() -> signalPods(selected, signalled, graceMax.minus(POLL.multipliedBy(polls.getAndIncrement()))));
+    var polls = Wait.forever().every(POLL).start();
+    while (!signalPods(selected, signalled, graceMax.minus(POLL.multipliedBy(polls.failures())))) {
+      polls.awaitNext();
+    }
   }
 
   /** Signals the selected pods that have no signal yet. Returns whether all have stopped, or their time is over. */

@@ -1,18 +1,14 @@
 package dev.keelson.agent.runtime;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.VersionResponse;
-import dev.keelson.base.worker.Call;
 import dev.keelson.base.worker.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,27 +41,29 @@ public final class RuntimeStart {
   static VersionResponse await(Cri cri, Path socket, Optional<Path> data, InstantSource clock,
       Consumer<String> errors) throws IOException, InterruptedException {
     var start = clock.instant();
-    var nextReport = new AtomicReference<>(start.plus(FIRST_REPORT));
-    Call<Optional<VersionResponse>, IOException> attempt = () -> {
+    var nextReport = start.plus(FIRST_REPORT);
+    var early = Wait.atMost(FIRST_REPORT).every(FIRST_PAUSE).start();
+    var later = Wait.forever().every(LATER_PAUSE).start();
+    while (true) {
       try {
-        return Optional.of(cri.version());
+        return cri.version();
       } catch (CriFailure failure) {
         if (failure.isUnimplemented()) {
           throw new IOException("the container runtime at " + socket + " does not serve CRI v1 (" + failure.text()
               + "): " + remedy(data), failure);
         }
         var now = clock.instant();
-        if (!now.isBefore(requireNonNull(nextReport.get()))) {
-          nextReport.set(now.plus(REPORT_PERIOD));
+        if (!now.isBefore(nextReport)) {
+          nextReport = now.plus(REPORT_PERIOD);
           errors.accept("Failed to reach the container runtime at %s for %d s; will keep trying: %s; %s".formatted(
               socket, Duration.between(start, now).toSeconds(), failure.text(),
               data.map(RuntimeStart::logAdvice).orElse("start the runtime, or correct --runtime-endpoint")));
         }
-        return Optional.empty();
       }
-    };
-    var early = Wait.atMost(FIRST_REPORT).every(FIRST_PAUSE).untilPresent(attempt);
-    return early.isPresent() ? early.get() : Wait.forever().every(LATER_PAUSE).untilPresent(attempt).orElseThrow();
+      if (!early.awaitNext()) {
+        later.awaitNext();
+      }
+    }
   }
 
   private static String remedy(Optional<Path> data) {

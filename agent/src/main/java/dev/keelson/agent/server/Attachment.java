@@ -9,8 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Attaches clients to the main process of a container.
@@ -38,13 +36,14 @@ final class Attachment {
   /** Returns the runtime's URL for attaching. Fails with the runtime's error if the container has exited. */
   URI open(ContainerReference containerReference, PodContainer container, StreamOptions ends)
       throws IOException, InterruptedException {
-    var checks = new AtomicInteger();
-    return Wait.forever().every(PAUSE).<URI, IOException>untilPresent(() -> {
+    var checks = Wait.forAttempts(CHECKS_MAX + 1).every(PAUSE).start();
+    while (true) {
       var uri = streams.attach(container.id(), ends.stdin(), ends.stdout(), ends.stderr(), ends.tty());
-      boolean mayExit =
-          checks.getAndIncrement() < CHECKS_MAX && startedRecently(containerReference) && hasOutput(container.log());
-      return mayExit ? Optional.empty() : Optional.of(uri);
-    }).orElseThrow();
+      boolean mayExit = startedRecently(containerReference) && hasOutput(container.log());
+      if (!mayExit || !checks.awaitNext()) {
+        return uri;
+      }
+    }
   }
 
   private boolean startedRecently(ContainerReference containerReference) {

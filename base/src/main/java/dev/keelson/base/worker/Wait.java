@@ -13,16 +13,23 @@ import org.jspecify.annotations.Nullable;
  * Polls on the calling thread until something is true, as in {@code Wait.atMost(limit).every(pause).until(check)}. The
  * first attempt is at once, and the last at the deadline. Immutable; each call starts its own deadline.
  */
-public record Wait(Duration limit, Backoff pauses, Time clock) {
-  private static final Duration DEFAULT_PAUSE = Duration.ofMillis(100);
+public record Wait(Duration limit, int attemptsMax, Backoff pauses, Time clock) {
+  private static final Backoff DEFAULT_PAUSES = new Backoff(Duration.ofMillis(100), Duration.ofMillis(100));
+  private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
+  private static final int UNLIMITED = -1;
 
   public static Wait atMost(Duration limit) {
-    return new Wait(limit, new Backoff(DEFAULT_PAUSE, DEFAULT_PAUSE), SystemTime.CLOCK);
+    return new Wait(limit, UNLIMITED, DEFAULT_PAUSES, SystemTime.CLOCK);
+  }
+
+  /** Gives up after this many attempts, however long they take. */
+  public static Wait forAttempts(int attemptsMax) {
+    return new Wait(FOREVER, attemptsMax, DEFAULT_PAUSES, SystemTime.CLOCK);
   }
 
   /** Waits until the thread is interrupted. */
   public static Wait forever() {
-    return atMost(ChronoUnit.FOREVER.getDuration());
+    return atMost(FOREVER);
   }
 
   public Wait every(Duration pause) {
@@ -30,12 +37,17 @@ public record Wait(Duration limit, Backoff pauses, Time clock) {
   }
 
   public Wait backingOff(Backoff pauses) {
-    return new Wait(limit, pauses, clock);
+    return new Wait(limit, attemptsMax, pauses, clock);
   }
 
   /** Measures and pauses with this clock, which a test can replace with one that does not block. */
   public Wait on(Time clock) {
-    return new Wait(limit, pauses, clock);
+    return new Wait(limit, attemptsMax, pauses, clock);
+  }
+
+  /** Starts the deadline, for a loop that keeps state between its attempts. */
+  public Attempts start() {
+    return new Attempts();
   }
 
   /** Returns whether the check became true in time. */
@@ -45,10 +57,10 @@ public record Wait(Duration limit, Backoff pauses, Time clock) {
 
   /** Returns the first result that is present, or nothing at the deadline. */
   public <T, E extends Exception> Optional<T> untilPresent(Call<Optional<T>, E> lookup) throws E, InterruptedException {
-    long begin = clock.monotonicNanos();
-    for (int failures = 1; ; failures++) {
+    var attempts = start();
+    while (true) {
       var result = lookup.run();
-      if (result.isPresent() || !pause(begin, failures)) {
+      if (result.isPresent() || !attempts.awaitNext()) {
         return result;
       }
     }
@@ -57,26 +69,39 @@ public record Wait(Duration limit, Backoff pauses, Time clock) {
   /** Repeats a call while it throws an exception that {@code isTransient} accepts. Throws the last at the deadline. */
   public <T extends @Nullable Object, E extends Exception> T retrying(Predicate<Exception> isTransient, Call<T, E> call)
       throws E, InterruptedException {
-    long begin = clock.monotonicNanos();
-    for (int failures = 1; ; failures++) {
+    var attempts = start();
+    while (true) {
       try {
         return call.run();
       } catch (Exception failed) {
-        if (failed instanceof InterruptedException || !isTransient.test(failed) || !pause(begin, failures)) {
+        if (failed instanceof InterruptedException || !isTransient.test(failed) || !attempts.awaitNext()) {
           throw failed;
         }
       }
     }
   }
 
-  /** Returns false, without a pause, if the deadline has passed. */
-  private boolean pause(long begin, int failures) throws InterruptedException {
-    var left = limit.minusNanos(clock.monotonicNanos() - begin);
-    if (!left.isPositive()) {
-      return false;
+  /** Counts the attempts of one wait, and pauses between them. For one thread. */
+  public final class Attempts {
+    private final long begin = clock.monotonicNanos();
+    private int failures;
+
+    private Attempts() {}
+
+    /** Returns how many attempts came before the current one. */
+    public int failures() {
+      return failures;
     }
-    var pause = pauses.after(failures);
-    clock.pause(pause.compareTo(left) < 0 ? pause : left);
-    return true;
+
+    /** Pauses before the next attempt. Returns false, without a pause, if the current one was the last. */
+    public boolean awaitNext() throws InterruptedException {
+      var left = limit.minusNanos(clock.monotonicNanos() - begin);
+      if (!left.isPositive() || failures + 1 == attemptsMax) {
+        return false;
+      }
+      var pause = pauses.after(++failures);
+      clock.pause(pause.compareTo(left) < 0 ? pause : left);
+      return true;
+    }
   }
 }

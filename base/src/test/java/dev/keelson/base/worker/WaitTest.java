@@ -37,6 +37,23 @@ final class WaitTest {
   }
 
   @Test
+  void gives_up_after_its_attempts_without_a_last_pause() throws Exception {
+    assertFalse(Wait.forAttempts(3).every(ofSeconds(2)).on(clock).until(() -> attempt() < 0));
+    assertEquals(List.of(0L, 2L, 4L), attempts);
+    assertEquals(ofSeconds(4).toNanos(), clock.monotonicNanos());
+  }
+
+  @Test
+  void counts_the_attempts_of_a_loop() throws Exception {
+    var failures = new ArrayList<Integer>();
+    var loop = tenSeconds.start();
+    do {
+      failures.add(loop.failures());
+    } while (loop.awaitNext());
+    assertEquals(List.of(0, 1, 2, 3), failures);
+  }
+
+  @Test
   void throws_the_last_transient_failure_at_the_deadline() {
     assertEquals("4", assertThrows(IOException.class, () -> tenSeconds.retrying(IOException.class::isInstance, () -> {
       throw new IOException(String.valueOf(attempt()));

@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -102,15 +101,15 @@ public record ClusterImages(
   }
 
   private Map<ImageName, List<NodeImport>> await(List<ImageName> names, Duration limit) throws InterruptedException {
-    var pauses = new AtomicInteger();
-    return Wait.forever().every(POLL_PERIOD).untilPresent(() -> {
+    for (var polls = Wait.forever().every(POLL_PERIOD).start(); ; polls.awaitNext()) {
       var imports = imports(names);
       var states = imports.values().stream().flatMap(List::stream).map(NodeImport::state).toList();
       var maxWait = states.contains(State.IMPORTING) ? limit
           : states.contains(State.SILENT) ? RECONNECT_TIMEOUT : Duration.ZERO;
-      var waited = POLL_PERIOD.multipliedBy(pauses.getAndIncrement());
-      return Optional.of(imports).filter(_ -> waited.compareTo(maxWait) >= 0);
-    }).orElseThrow();
+      if (POLL_PERIOD.multipliedBy(polls.failures()).compareTo(maxWait) >= 0) {
+        return imports;
+      }
+    }
   }
 
   private Map<ImageName, List<NodeImport>> imports(List<ImageName> names) {

@@ -43,7 +43,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -260,20 +259,20 @@ final class ServerStart {
 
   /** Retries a step without a time limit, like the wait for a quorum, because the store may be electing a leader. */
   private static void retry(Started started, String what, Step step) throws IOException, InterruptedException {
-    var reported = new AtomicReference<>("");
-    var _ = Wait.forever().every(RETRY_DELAY).until(() -> {
+    var reported = "";
+    for (var attempts = Wait.forever().every(RETRY_DELAY).start(); ; attempts.awaitNext()) {
       if (started.ended().isDone()) {
         throw new UserError(started.ended().join().sentence());
       }
       try {
         step.run();
-        return true;
+        return;
       } catch (Refusal refused) {
-        if (!refused.text().equals(reported.getAndSet(refused.text()))) {
-          LOG.info("Waiting to {}: {}", what, refused.text());
+        if (!refused.text().equals(reported)) {
+          reported = refused.text();
+          LOG.info("Waiting to {}: {}", what, reported);
         }
-        return false;
       }
-    });
+    }
   }
 }

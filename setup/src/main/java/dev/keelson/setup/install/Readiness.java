@@ -75,25 +75,13 @@ final class Readiness {
 
   private void await(String what, List<Program> needed, Supplier<Optional<String>> pending)
       throws IOException, InterruptedException {
-    var polls = new Polls();
-    var _ = Wait.forever().every(POLL).on(host.monotonicClock()).until(() -> {
-      var reason = pending.get();
-      if (reason.isPresent()) {
-        polls.stillPending(what, needed, reason.get());
-      }
-      return reason.isEmpty();
-    });
-  }
-
-  /** Checks the units, the deadline and the reminders during one wait. */
-  private final class Polls {
     // Older warnings are about problems that may be solved: a lasting one is logged again.
-    private final Instant begun = host.now();
-    private Instant reminded = begun;
-    private Duration unitsDue = host.elapsed().plus(UNIT_POLL);
-    private Duration reminderDue = host.elapsed().plus(FIRST_REMINDER);
-
-    void stillPending(String what, List<Program> needed, String reason) throws IOException, InterruptedException {
+    var begun = host.now();
+    var reminded = begun;
+    var unitsDue = host.elapsed().plus(UNIT_POLL);
+    var reminderDue = host.elapsed().plus(FIRST_REMINDER);
+    var polls = Wait.forever().every(POLL).on(host.monotonicClock()).start();
+    for (var reason = pending.get(); reason.isPresent(); reason = pending.get()) {
       var now = host.elapsed();
       if (now.compareTo(unitsDue) >= 0) {
         for (var program : needed) {
@@ -104,14 +92,15 @@ final class Readiness {
       var program = needed.getLast();
       if (now.compareTo(deadline) >= 0) {
         throw new UserError("timed out after " + GoDuration.format(timeout) + " waiting for " + what + ": "
-            + explain(reason, program, begun) + "; see \"journalctl -u " + program.unit() + "\", or run \""
+            + explain(reason.get(), program, begun) + "; see \"journalctl -u " + program.unit() + "\", or run \""
             + plan.command() + "\" again to keep waiting");
       }
       if (now.compareTo(reminderDue) >= 0) {
-        progress.step("Still waiting for " + what + ": " + explain(reason, program, reminded));
+        progress.step("Still waiting for " + what + ": " + explain(reason.get(), program, reminded));
         reminded = host.now();
         reminderDue = now.plus(REMINDER);
       }
+      polls.awaitNext();
     }
   }
 

@@ -21,7 +21,6 @@ import dev.keelson.setup.status.Servers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** Removes a member from the store, and its address from the endpoints of the service {@code kubernetes}. */
@@ -32,8 +31,10 @@ record MemberRemoval(Servers servers, ClusterMember member) {
   private static final ObjectKey SERVICE = new ObjectKey("default", "kubernetes");
 
   void run() throws InterruptedException {
-    var attempts = new AtomicInteger();
-    var _ = Wait.forever().every(RETRY_DELAY).until(() -> tryRemove(attempts.incrementAndGet() == ATTEMPTS));
+    var attempts = Wait.forever().every(RETRY_DELAY).start();
+    while (!tryRemove(attempts.failures() + 1 == ATTEMPTS)) {
+      attempts.awaitNext();
+    }
   }
 
   private boolean tryRemove(boolean isLastAttempt) throws InterruptedException {

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -82,18 +81,18 @@ public abstract class StatusCommand implements Callable<Integer> {
   /** Returns the first healthy report, or the last one when {@code --wait} has passed. */
   private Report awaitHealth(PrintWriter err) throws IOException, InterruptedException {
     var end = SystemTime.CLOCK.instant().plus(maxWait);
-    var shown = new AtomicReference<>("");
-    return Wait.forever().every(POLL).untilPresent(() -> {
+    var shown = "";
+    for (var polls = Wait.forever().every(POLL).start(); ; polls.awaitNext()) {
       var report = check();
       if (report.health() == Health.HEALTHY || !SystemTime.CLOCK.instant().isBefore(end)) {
-        return Optional.of(report);
+        return report;
       }
       var problem = report.list("problems").path(0).asText();
-      if (!problem.equals(shown.getAndSet(problem))) {
+      if (!problem.equals(shown)) {
+        shown = problem;
         err.println("Waiting: " + problem);
       }
-      return Optional.<Report>empty();
-    }).orElseThrow();
+    }
   }
 
   private Report check() throws IOException, InterruptedException {

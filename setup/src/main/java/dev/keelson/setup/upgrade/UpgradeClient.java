@@ -25,14 +25,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -96,22 +93,22 @@ final class UpgradeClient {
     if (started.phase() == Phase.RUNNING) {
       out.accept("The servers continue if this command ends; \"keelson upgrade\" follows them again.");
     }
-    var isFirst = new AtomicBoolean(true);
-    var shown = new HashSet<String>();
-    var _ = Wait.forever().every(POLL).until(() -> show(isFirst.getAndSet(false) ? started : reload(started), shown));
-  }
-
-  /** Prints the lines that are new since the last call, and returns whether the upgrade has stopped running. */
-  private boolean show(Upgrade plan, Set<String> shown) {
-    var lines = UpgradeText.progress(plan);
-    lines.stream().filter(Predicate.not(shown::contains)).forEach(out);
-    shown.clear();
-    shown.addAll(lines);
-    if (plan.phase() == Phase.RUNNING) {
-      return false;
+    var plan = started;
+    var shown = show(plan, List.of());
+    var polls = Wait.forever().every(POLL).start();
+    while (plan.phase() == Phase.RUNNING) {
+      polls.awaitNext();
+      plan = reload(started);
+      shown = show(plan, shown);
     }
     UpgradeText.result(plan).forEach(out);
-    return true;
+  }
+
+  /** Prints the lines of progress that were not shown last time, and returns all of them. */
+  private List<String> show(Upgrade plan, List<String> shown) {
+    var lines = UpgradeText.progress(plan);
+    lines.stream().filter(Predicate.not(shown::contains)).forEach(out);
+    return lines;
   }
 
   private Upgrade reload(Upgrade started) throws InterruptedException {
@@ -124,18 +121,16 @@ final class UpgradeClient {
   /** All requests can be repeated. A server of an earlier release responds with 404. */
   private Optional<Upgrade> call(Function<RestClient, JsonNode> request, Duration limit) throws InterruptedException {
     long start = SystemTime.CLOCK.monotonicNanos();
-    var failures = new AtomicInteger();
-    return Wait.forever().every(POLL).retrying(UpgradeClient::isTransient, () -> {
+    for (var attempts = Wait.forever().every(POLL).start(); ; attempts.awaitNext()) {
       try {
         return UpgradeRoutes.decode(request.apply(new RestClient(servers.transport(urls.getFirst()))));
       } catch (Refusal | Unreachable failed) {
-        if (isTransient(failed)) {
-          switchServer(failed, failures.incrementAndGet(),
-              SystemTime.CLOCK.monotonicNanos() - start > limit.toNanos());
+        if (!isTransient(failed)) {
+          throw failed;
         }
-        throw failed;
+        switchServer(failed, attempts.failures() + 1, SystemTime.CLOCK.monotonicNanos() - start > limit.toNanos());
       }
-    });
+    }
   }
 
   private static boolean isTransient(Exception failed) {

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,26 +90,21 @@ public final class Joining {
   }
 
   private void join(JoinTicket ticket, DiscoveredCluster cluster) throws IOException, InterruptedException {
-    var attempts = new AtomicInteger();
-    Wait.forever().every(retry).until(() -> tryToJoin(ticket, cluster, attempts.incrementAndGet()));
-  }
-
-  private boolean tryToJoin(JoinTicket ticket, DiscoveredCluster cluster, int attempt)
-      throws IOException, InterruptedException {
-    try {
-      membership.join(ticket.servers(), cluster);
-      return true;
-    } catch (Refusal | Unreachable failed) {
-      if (failed instanceof Refusal refused && refused.code() < 500 && refused.code() != 429) {
-        throw new UserError("the cluster refuses this node's certificate request (" + refused.text()
-            + "): get a new token with \"keelson token\" on a server", refused);
+    for (var attempts = Wait.forever().every(retry).start(); ; attempts.awaitNext()) {
+      try {
+        membership.join(ticket.servers(), cluster);
+        return;
+      } catch (Refusal | Unreachable failed) {
+        if (failed instanceof Refusal refused && refused.code() < 500 && refused.code() != 429) {
+          throw new UserError("the cluster refuses this node's certificate request (" + refused.text()
+              + "): get a new token with \"keelson token\" on a server", refused);
+        }
+        if (attempts.failures() + 1 == ATTEMPTS_MAX) {
+          throw new UserError(cluster.server() + " did not process this node's certificate request ("
+              + failed.getMessage() + "): check that server, and start the agent again", failed);
+        }
+        LOG.info("Failed to request this node's certificate; will retry: {}", failed.getMessage());
       }
-      if (attempt == ATTEMPTS_MAX) {
-        throw new UserError(cluster.server() + " did not process this node's certificate request ("
-            + failed.getMessage() + "): check that server, and start the agent again", failed);
-      }
-      LOG.info("Failed to request this node's certificate; will retry: {}", failed.getMessage());
-      return false;
     }
   }
 

@@ -15,7 +15,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Freezes cgroups while some work is done. A shell in its own session does the freezing, and thaws when its input ends
@@ -90,18 +89,15 @@ final class Freeze {
 
   /** Repeats the request to freeze until all are frozen. The first check comes one poll after the first request. */
   static void freeze(Process shell, List<Freezer> freezers) throws IOException, InterruptedException {
-    var requested = new AtomicBoolean();
-    var _ = Wait.forever().every(POLL).until(() -> {
-      if (requested.getAndSet(true) && areFrozen(freezers)) {
-        return true;
-      }
+    var polls = Wait.forever().every(POLL).start();
+    do {
       shell.getOutputStream().write('\n');
       shell.getOutputStream().flush();
       if (shell.getInputStream().read() < 0) {
         throw new IOException("the shell that freezes the pods has exited; try again");
       }
-      return false;
-    });
+      polls.awaitNext();
+    } while (!areFrozen(freezers));
   }
 
   private static void supervise(Process shell, List<Freezer> freezers, Duration limit, Work work)

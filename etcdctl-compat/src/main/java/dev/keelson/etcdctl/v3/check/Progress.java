@@ -23,14 +23,12 @@ final class Progress {
   void follow(AtomicInteger done) throws InterruptedException {
     var time = terminal.time();
     long beginNanos = time.monotonicNanos();
-    var _ = Wait.forever().every(REFRESH_INTERVAL).on(time).until(() -> {
-      int now = done.get();
-      if (now < total) {
-        long seconds = (time.monotonicNanos() - beginNanos) / Math.max(1, now) * (total - now) / 1_000_000_000;
-        show(now, now == 0 || seconds == 0 ? "" : "%02dm%02ds".formatted(seconds / 60, seconds % 60));
-      }
-      return now >= total;
-    });
+    var polls = Wait.forever().every(REFRESH_INTERVAL).on(time).start();
+    for (int now = done.get(); now < total; now = done.get()) {
+      long seconds = (time.monotonicNanos() - beginNanos) / Math.max(1, now) * (total - now) / 1_000_000_000;
+      show(now, now == 0 || seconds == 0 ? "" : "%02dm%02ds".formatted(seconds / 60, seconds % 60));
+      polls.awaitNext();
+    }
     show(total, GoDuration.format(Duration.ofSeconds((time.monotonicNanos() - beginNanos) / 1_000_000_000)));
     terminal.out().println("");
   }

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -142,14 +141,12 @@ public final class LocalUpgrades implements AutoCloseable {
   }
 
   private void download(UpgradeOrder order, Fetch fetch) throws IOException, InterruptedException {
-    var failures = new AtomicInteger();
     try {
-      var _ = Wait.forever().every(retryDelay).<Boolean, IOException>retrying(
-          failed -> failed instanceof IOException && failures.incrementAndGet() < FETCHES_MAX, () -> {
-            Files.deleteIfExists(script.packageFile());
-            fetch.fetchTo(order.file(), script.packageFile());
-            return true;
-          });
+      var _ = Wait.forAttempts(FETCHES_MAX).every(retryDelay).retrying(IOException.class::isInstance, () -> {
+        Files.deleteIfExists(script.packageFile());
+        fetch.fetchTo(order.file(), script.packageFile());
+        return true;
+      });
     } catch (IOException failed) {
       throw new IOException("failed to fetch the package: " + Causes.of(failed), failed);
     }

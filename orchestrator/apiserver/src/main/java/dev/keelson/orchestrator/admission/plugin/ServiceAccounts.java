@@ -15,18 +15,15 @@ import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
 import dev.keelson.orchestrator.value.Names;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Checks that the service account of a pod exists, and mounts its token. */
 final class ServiceAccounts implements Mutator, Checker {
   private static final String MIRROR = "kubernetes.io/config.mirror";
   private static final String DEFAULT = "default";
 
-  /** As in Kubernetes, a pod's creation waits up to 1.3 s for the default account of a new namespace. */
+  /** A pod's creation waits up to 1.3 s for the default account of a new namespace, as in Kubernetes. */
   private static final Wait FOR_ACCOUNT =
-      Wait.forever().backingOff(new Backoff(Duration.ofMillis(10), Duration.ofSeconds(1)));
-
-  private static final int RETRIES = 7;
+      Wait.forAttempts(8).backingOff(new Backoff(Duration.ofMillis(10), Duration.ofSeconds(1)));
 
   private final Lookup lookup;
   private final TokenVolume volume;
@@ -106,18 +103,13 @@ final class ServiceAccounts implements Mutator, Checker {
 
   private ServiceAccount account(Review review, String name) {
     var namespace = review.subject().namespace();
-    int retries = name.equals(DEFAULT) ? RETRIES : 0;
-    var misses = new AtomicInteger();
+    var account = lookup.viewOrRead(ServiceAccount.TYPE, namespace, name);
     try {
-      return FOR_ACCOUNT.<ServiceAccount, RuntimeException>untilPresent(() -> {
-        var account = misses.get() == 0
-            ? lookup.viewOrRead(ServiceAccount.TYPE, namespace, name)
-            : lookup.read(ServiceAccount.TYPE, namespace, name);
-        if (account.isEmpty() && misses.incrementAndGet() > retries) {
-          throw missing(review, namespace, name);
-        }
-        return account;
-      }).orElseThrow();
+      var attempts = FOR_ACCOUNT.start();
+      while (account.isEmpty() && name.equals(DEFAULT) && attempts.awaitNext()) {
+        account = lookup.read(ServiceAccount.TYPE, namespace, name);
+      }
+      return account.orElseThrow(() -> missing(review, namespace, name));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw missing(review, namespace, name);

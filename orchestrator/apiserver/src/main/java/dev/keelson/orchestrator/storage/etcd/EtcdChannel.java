@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A gRPC channel that uses all endpoints round-robin, like etcd's client, and skips failing ones. Thread-safe. */
@@ -31,11 +30,8 @@ final class EtcdChannel implements AutoCloseable {
 
   private static final Duration KEEPALIVE_TIMEOUT = Duration.ofSeconds(10);
 
-  /** An election takes about a second, so a read makes some twenty attempts during one. */
-  private static final Wait RETRIES = Wait.forever().every(Duration.ofMillis(50));
-
-  /** The maximum attempts of a read. They all share the deadline of one call. */
-  private static final int ATTEMPTS_MAX = 40;
+  /** An election takes about a second, or twenty attempts. All attempts share the deadline of one call. */
+  private static final Wait RETRIES = Wait.forAttempts(40).every(Duration.ofMillis(50));
   private static final Duration RECONNECT = Duration.ofSeconds(1);
 
   static {
@@ -74,11 +70,9 @@ final class EtcdChannel implements AutoCloseable {
   <Q, A> A callWithRetries(MethodDescriptor<Q, A> method, Q request) {
     resetBackoffIfFailing();
     CallOptions options = withDeadline();
-    var failures = new AtomicInteger();
     try {
       return RETRIES.<A, RuntimeException>retrying(
-          failed -> failed instanceof StatusRuntimeException refused && StoreRefusals.isTransient(refused.getStatus())
-              && failures.incrementAndGet() < ATTEMPTS_MAX,
+          failed -> failed instanceof StatusRuntimeException refused && StoreRefusals.isTransient(refused.getStatus()),
           () -> ClientCalls.blockingUnaryCall(channel, method, options, request));
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

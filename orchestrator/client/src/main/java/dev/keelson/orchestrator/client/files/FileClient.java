@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Transfers shared files in chunks. Each is an ordinary API request, with the usual limits of time and memory. */
 public record FileClient(Transport transport) {
@@ -53,11 +52,12 @@ public record FileClient(Transport transport) {
   }
 
   private List<ServerCopy> awaitFailures(SharedFile file, Scope scope) throws IOException, InterruptedException {
-    var isFirst = new AtomicBoolean(true);
-    List<ServerCopy> copies = Wait.forever().backingOff(POLLING).<List<ServerCopy>, IOException>untilPresent(
-        () -> Optional.of(requestCopies(file, scope, isFirst.getAndSet(false)))
-            .filter(all -> all.stream().noneMatch(ServerCopy::pending))).orElseThrow();
-    return copies.stream().filter(copy -> !copy.failure().isEmpty()).toList();
+    for (var polls = Wait.forever().backingOff(POLLING).start(); ; polls.awaitNext()) {
+      var copies = requestCopies(file, scope, polls.failures() == 0);
+      if (copies.stream().noneMatch(ServerCopy::pending)) {
+        return copies.stream().filter(copy -> !copy.failure().isEmpty()).toList();
+      }
+    }
   }
 
   /** Asks servers to get a copy, without waiting for it. With {@code retry}, they forget an earlier failure. */

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -154,17 +153,17 @@ public final class ServerRepair {
     var end = clock.instant().plus(timeout);
     var identity = damaged.identity();
     var initialPeers = damaged.initialPeers();
-    var reported = new AtomicReference<>("");
-    return Wait.forever().every(RETRY_DELAY).untilPresent(() -> {
+    var reported = "";
+    for (var attempts = Wait.forever().every(RETRY_DELAY).start(); ; attempts.awaitNext()) {
       var response = requests.send(RepairAdmission.REPLACE, identity, initialPeers);
       if (response.verdict() != RepairResponse.Verdict.LATER || clock.instant().isAfter(end)) {
-        return Optional.of(response);
+        return response;
       }
-      if (!response.reason().equals(reported.getAndSet(response.reason()))) {
-        LOG.warn("Waiting to repair this server: {}", response.reason());
+      if (!response.reason().equals(reported)) {
+        reported = response.reason();
+        LOG.warn("Waiting to repair this server: {}", reported);
       }
-      return Optional.<RepairResponse>empty();
-    }).orElseThrow();
+    }
   }
 
   private void setAside(DataDirectory locked, Replacement replacement) throws IOException, DirectoryException {

@@ -20,9 +20,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -134,20 +132,18 @@ public record Agents(RestClient client) {
   /** Polls until the agent responds, its node is down, or {@link #AGENT_TIMEOUT} has passed since its last response. */
   private JobState awaitResponse(String node, Job job, long responded, LongSupplier nanos)
       throws IOException, InterruptedException {
-    var isRetry = new AtomicBoolean();
-    return Wait.forever().every(RETRY_DELAY).<JobState, IOException>untilPresent(() -> {
-      if (isRetry.getAndSet(true)) {
-        requireUp(node);
-      }
+    var attempts = Wait.forever().every(RETRY_DELAY).start();
+    while (true) {
       try {
-        return Optional.of(poll(node, job));
+        return poll(node, job);
       } catch (NoResponse noResponse) {
         if (nanos.getAsLong() - responded > AGENT_TIMEOUT.toNanos()) {
           throw noResponse;
         }
-        return Optional.empty();
       }
-    }).orElseThrow();
+      attempts.awaitNext();
+      requireUp(node);
+    }
   }
 
   public Inventory inventory(String node) throws IOException, InterruptedException {
