@@ -1,7 +1,6 @@
 package dev.keelson.agent.csi;
 
 import dev.keelson.base.time.Backoff;
-import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
@@ -44,7 +43,7 @@ final class NodeReporter implements AutoCloseable {
   private final Instant graceEnd;
   private final WorkQueue<Subject> due;
   private final VolumesInUse inUse;
-  private final Worker worker = Workers.SYSTEM.named("CSI node reporter").dieOnFailure().build(this::reportNext);
+  private final Worker worker;
 
   /** The drivers that have registered with this agent. Guarded by this. */
   private final Set<String> seen = new HashSet<>();
@@ -57,6 +56,7 @@ final class NodeReporter implements AutoCloseable {
     this.graceEnd = clock.instant().plus(START_GRACE);
     var queue = new WorkQueue<Subject>(clock, RETRY);
     this.due = queue;
+    this.worker = Workers.SYSTEM.named("CSI node reporter").dieOnFailure().build(due.drainTo(this::report));
     this.inUse = new VolumesInUse(client, node, () -> queue.add(Subject.VOLUMES));
   }
 
@@ -106,12 +106,6 @@ final class NodeReporter implements AutoCloseable {
     return refusals;
   }
 
-  private Next reportNext() throws InterruptedException {
-    var subject = due.take();
-    subject.ifPresent(this::report);
-    return subject.isPresent() ? Next.now() : Next.done();
-  }
-
   private void report(Subject subject) {
     try {
       switch (subject) {
@@ -126,8 +120,6 @@ final class NodeReporter implements AutoCloseable {
       LOG.warn("Failed to update {}; will retry: {}",
           subject == Subject.DRIVERS ? "the CSINode" : "the node's volumesInUse", failed.getMessage());
       due.addAfterFailure(subject);
-    } finally {
-      due.done(subject);
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.keelson.agent.hollow;
 
 import dev.keelson.base.time.Backoff;
-import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
@@ -51,7 +50,7 @@ public final class HollowVolumes implements AutoCloseable {
     volumes = TypedInformer.start(client, PersistentVolume.TYPE, Selection.ALL, random);
     claims.listen((_, after) -> after.map(ObjectKey::of).ifPresent(due::add));
     volumes.listen((_, after) -> after.map(ObjectKey::of).ifPresent(due::add));
-    worker = Workers.SYSTEM.named("hollow-volumes").start(this::handleNext);
+    worker = Workers.SYSTEM.named("hollow-volumes").start(due.drainTo(this::reconcile));
   }
 
   /** Creates the driver and the storage class unless they exist, and starts. */
@@ -75,12 +74,6 @@ public final class HollowVolumes implements AutoCloseable {
     return object;
   }
 
-  private Next handleNext() throws InterruptedException {
-    var key = due.take();
-    key.ifPresent(this::reconcile);
-    return key.isPresent() ? Next.now() : Next.done();
-  }
-
   private void reconcile(ObjectKey key) {
     try {
       if (key.namespace().isEmpty()) {
@@ -93,8 +86,6 @@ public final class HollowVolumes implements AutoCloseable {
       LOG.atWarn().addKeyValue("key", key)
           .log("Failed to provision or delete a volume; will retry: {}", failed.getMessage());
       due.addAfterFailure(key);
-    } finally {
-      due.done(key);
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.keelson.agent.node;
 
 import dev.keelson.base.time.Backoff;
-import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
@@ -80,7 +79,8 @@ public final class Heartbeats implements AutoCloseable {
     var heartbeats = new Heartbeats(client, nodes, registration, writer, clock, random);
     for (int i = 0; i < Math.min(inFlightMax, nodes.size()); i++) {
       heartbeats.registerNext();
-      heartbeats.workers.add(Workers.SYSTEM.named("heartbeats").dieOnFailure().build(heartbeats::work));
+      heartbeats.workers.add(Workers.SYSTEM.named("heartbeats").dieOnFailure()
+          .build(heartbeats.due.drainTo(heartbeats::reportDue)));
     }
     heartbeats.workers.forEach(Worker::start);
     return heartbeats;
@@ -124,12 +124,6 @@ public final class Heartbeats implements AutoCloseable {
     return node.status().capacity().texts();
   }
 
-  private Next work() throws InterruptedException {
-    var name = due.take();
-    name.ifPresent(this::reportDue);
-    return name.isPresent() ? Next.now() : Next.done();
-  }
-
   private void reportDue(String name) {
     var keeper = keepers.get(name);
     if (keeper == null) {
@@ -154,7 +148,6 @@ public final class Heartbeats implements AutoCloseable {
       LOG.atError().addKeyValue("node", name).setCause(broken).log("Failed to update the node; will retry");
       due.addAfterFailure(name);
     } finally {
-      due.done(name);
       if (first) {
         registerNext();
       }

@@ -1,7 +1,6 @@
 package dev.keelson.agent.pod.lifecycle;
 
 import dev.keelson.base.time.Backoff;
-import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
@@ -75,7 +74,8 @@ public final class StatusWriter implements AutoCloseable {
       ApiClient client, int inFlightMax, InstantSource clock, Optional<UnsentReports> unsent) {
     var reports = new StatusWriter(client, clock, unsent);
     for (int i = 0; i < inFlightMax; i++) {
-      reports.workers.add(Workers.SYSTEM.named("pod status").dieOnFailure().build(reports::work));
+      reports.workers.add(Workers.SYSTEM.named("pod status").dieOnFailure()
+          .build(reports.keys.drainTo(reports::write)));
     }
     reports.workers.forEach(Worker::start);
     return reports;
@@ -129,12 +129,6 @@ public final class StatusWriter implements AutoCloseable {
     }
   }
 
-  private Next work() throws InterruptedException {
-    var key = keys.take();
-    key.ifPresent(this::write);
-    return key.isPresent() ? Next.now() : Next.done();
-  }
-
   /** Whether no report is waiting or being written. */
   public boolean areWritten() {
     return newest.isEmpty() && writing.get() == 0;
@@ -149,7 +143,6 @@ public final class StatusWriter implements AutoCloseable {
       }
     } finally {
       writing.decrementAndGet();
-      keys.done(key);
       signalWriteEnded();
     }
   }

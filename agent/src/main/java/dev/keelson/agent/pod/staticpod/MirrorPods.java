@@ -2,7 +2,6 @@ package dev.keelson.agent.pod.staticpod;
 
 import dev.keelson.agent.pod.lifecycle.Report;
 import dev.keelson.base.time.Backoff;
-import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
@@ -43,7 +42,7 @@ public final class MirrorPods implements AutoCloseable {
   private final Map<ObjectKey, Pod> pods = new ConcurrentHashMap<>();
   private final Map<ObjectKey, Report> newest = new ConcurrentHashMap<>();
   private final Map<ObjectKey, Pod> mirrors = new ConcurrentHashMap<>();
-  private final Worker worker = Workers.SYSTEM.named("mirror-pods").dieOnFailure().build(this::work);
+  private final Worker worker;
 
   private MirrorPods(ApiClient client, Supplier<Optional<Node>> node, BiConsumer<ObjectKey, Report> reports,
       InstantSource clock) {
@@ -51,6 +50,7 @@ public final class MirrorPods implements AutoCloseable {
     this.node = node;
     this.reports = reports;
     this.workQueue = new WorkQueue<>(clock, BACKOFF);
+    this.worker = Workers.SYSTEM.named("mirror-pods").dieOnFailure().build(workQueue.drainTo(this::process));
   }
 
   /**
@@ -100,12 +100,6 @@ public final class MirrorPods implements AutoCloseable {
     });
   }
 
-  private Next work() throws InterruptedException {
-    var key = workQueue.take();
-    key.ifPresent(this::process);
-    return key.isPresent() ? Next.now() : Next.done();
-  }
-
   private void process(ObjectKey key) {
     try {
       if (reconcile(key)) {
@@ -121,8 +115,6 @@ public final class MirrorPods implements AutoCloseable {
     } catch (RuntimeException broken) {
       LOG.atError().addKeyValue("pod", key).setCause(broken).log("Failed to update the mirror pod; will retry");
       workQueue.addAfterFailure(key);
-    } finally {
-      workQueue.done(key);
     }
   }
 

@@ -5,7 +5,6 @@ import dev.keelson.agent.volume.backup.Backups;
 import dev.keelson.agent.volume.home.VolumeHomes;
 import dev.keelson.agent.volume.jail.Jail;
 import dev.keelson.base.time.Backoff;
-import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Wait;
 import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
@@ -57,7 +56,7 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
     this.copyInventory = new CopyInventory(copies, clock);
     this.table = new JobTable(this::run, clock, Workers.SYSTEM);
     this.cleanups = new WorkQueue<>(clock, Backoff.DEFAULT);
-    this.cleaner = Workers.SYSTEM.named("volume cleanup").dieOnFailure().build(this::cleanUpNext);
+    this.cleaner = Workers.SYSTEM.named("volume cleanup").dieOnFailure().build(cleanups.drainTo(this::cleanUpOrRetry));
   }
 
   /** Starts the cleanup worker; the pods must be known. {@code bandwidth} is in bytes per second, 0 for no limit. */
@@ -158,22 +157,14 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
     }
   }
 
-  private Next cleanUpNext() throws InterruptedException {
-    var next = cleanups.take();
-    if (next.isEmpty()) {
-      return Next.done();
-    }
-    var volume = next.get();
+  private void cleanUpOrRetry(String volume) throws InterruptedException {
     try {
       cleanUpIfNeeded(volume);
       cleanups.forget(volume);
     } catch (IOException | RuntimeException failed) {
       LOG.warn("Failed to clean up after a transfer of volume {}; will retry: {}", volume, failed.getMessage());
       cleanups.addAfterFailure(volume);
-    } finally {
-      cleanups.done(volume);
     }
-    return Next.now();
   }
 
   /** Checks before it takes the lock, which a backup can hold for hours. */

@@ -3,7 +3,6 @@ package dev.keelson.agent.volume.local;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.volume.home.VolumeHomes;
 import dev.keelson.base.time.Backoff;
-import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
@@ -69,7 +68,8 @@ public final class LocalVolumes implements AutoCloseable {
     workQueue.add(capacityReport);
     claims = watch(reader, PersistentVolumeClaim.TYPE, random);
     volumes = watch(reader, PersistentVolume.TYPE, random);
-    workers = Stream.generate(() -> Workers.SYSTEM.named("local-volumes").start(this::runNext)).limit(WORKERS).toList();
+    workers = Stream.generate(() -> Workers.SYSTEM.named("local-volumes").start(workQueue.drainTo(this::run)))
+        .limit(WORKERS).toList();
   }
 
   private <T extends ApiObject> TypedInformer<T> watch(ApiClient reader, ObjectType<T> type, RandomGenerator random) {
@@ -99,15 +99,6 @@ public final class LocalVolumes implements AutoCloseable {
   /** Reports all volumes of the cluster, and their changes, until this is closed. */
   public void listen(ObjectListener<PersistentVolume> listener) {
     var _ = volumes.listen(listener);
-  }
-
-  private Next runNext() throws InterruptedException {
-    var task = workQueue.take();
-    if (task.isEmpty()) {
-      return Next.done();
-    }
-    run(task.get());
-    return Next.now();
   }
 
   private void reportCapacity() throws InterruptedException {
@@ -145,7 +136,6 @@ public final class LocalVolumes implements AutoCloseable {
           || failed.getClass() == IOException.class;
       report(task, readable ? String.valueOf(failed.getMessage()) : failed.toString());
     } finally {
-      workQueue.done(task);
       if (!task.equals(capacityReport)) {
         workQueue.add(capacityReport);
       }

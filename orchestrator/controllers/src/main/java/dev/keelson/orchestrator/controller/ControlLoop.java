@@ -57,7 +57,7 @@ public final class ControlLoop implements AutoCloseable {
     var loop = new ControlLoop(controller, clock, metrics.queue(controller.name()));
     controller.watch(loop.sources(informers));
     for (int i = 0; i < controller.workers(); i++) {
-      loop.workers.add(Workers.SYSTEM.named(controller.name()).build(loop::workOnNextKey));
+      loop.workers.add(Workers.SYSTEM.named(controller.name()).build(loop.queue.drainTo(loop::process)));
     }
     var _ = loop.whenSynced(informers).thenRun(() -> loop.workers.forEach(Worker::start));
     return loop;
@@ -129,19 +129,6 @@ public final class ControlLoop implements AutoCloseable {
     return controller.syncTimeout()
         .map(syncTimeout -> synced.completeOnTimeout(null, syncTimeout.toMillis(), TimeUnit.MILLISECONDS))
         .orElse(synced);
-  }
-
-  private Next workOnNextKey() throws InterruptedException {
-    var key = queue.take();
-    if (key.isEmpty()) {
-      return Next.done();
-    }
-    try {
-      process(key.get());
-    } finally {
-      queue.done(key.get());
-    }
-    return Next.now();
   }
 
   private void process(ObjectKey key) {

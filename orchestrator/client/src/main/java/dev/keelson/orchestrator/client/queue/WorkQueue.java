@@ -1,6 +1,8 @@
 package dev.keelson.orchestrator.client.queue;
 
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -125,6 +127,28 @@ public final class WorkQueue<K> implements AutoCloseable {
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Processes one key. It requeues the key itself if there is more to do. */
+  @FunctionalInterface
+  public interface Handler<K> {
+    void handle(K key) throws InterruptedException;
+  }
+
+  /** Returns a worker's task that hands one key after another to the handler, until the queue is closed. */
+  public Task drainTo(Handler<K> handler) {
+    return () -> {
+      var key = take();
+      if (key.isEmpty()) {
+        return Next.done();
+      }
+      try {
+        handler.handle(key.get());
+      } finally {
+        done(key.get());
+      }
+      return Next.now();
+    };
   }
 
   /** Marks the processing of a key as finished, whether it succeeded or not. */

@@ -2,7 +2,6 @@ package dev.keelson.orchestrator.operations.volume;
 
 import dev.keelson.base.time.Backoff;
 import dev.keelson.base.time.SystemTime;
-import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
@@ -74,7 +73,8 @@ public final class SizedClaims {
     var expansion =
         new Expansion(client, this::grow, writer.recorder(new EventSource(VolumeAnnotations.LOCAL_PROVISIONER, "")));
     for (int i = 0; i < WORKERS; i++) {
-      term.add(Workers.SYSTEM.named("claim expansion").start(() -> handleNext(queue, expansion))::cancel);
+      term.add(Workers.SYSTEM.named("claim expansion")
+          .start(queue.drainTo(key -> handle(key, queue, expansion)))::cancel);
     }
     inTerm = true;
   }
@@ -90,11 +90,7 @@ public final class SizedClaims {
         List.of(new JobItem(volume, bytes, true, "", "", List.of())), Repository.NONE, Peer.NONE), _ -> { });
   }
 
-  private Next handleNext(WorkQueue<ObjectKey> queue, Expansion expansion) throws InterruptedException {
-    var key = queue.take().orElse(null);
-    if (key == null) {
-      return Next.done();
-    }
+  private void handle(ObjectKey key, WorkQueue<ObjectKey> queue, Expansion expansion) throws InterruptedException {
     try {
       if (!key.equals(CLASS)) {
         expansion.run(key);
@@ -106,10 +102,7 @@ public final class SizedClaims {
       LOG.warn("Failed to {} {}; will retry: {}", key.equals(CLASS) ? "create StorageClass" : "expand claim", key,
           failed.getMessage());
       queue.addAfterFailure(key);
-    } finally {
-      queue.done(key);
     }
-    return Next.now();
   }
 
   static StorageClass storageClass() {
