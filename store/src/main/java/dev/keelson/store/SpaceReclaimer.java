@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +37,7 @@ final class SpaceReclaimer implements AutoCloseable {
   private final Path directory;
   private final Time clock = Workers.SYSTEM.clock();
   private final Worker worker = Workers.SYSTEM.named("store-reclaimer").onPlatformThread()
-      .firstAfter(ChronoUnit.FOREVER.getDuration()).build(this::reclaimAfterPause);
+      .firstWhenWoken().build(this::reclaimAfterPause);
   private final AtomicReference<Runnable> shrinkListener = new AtomicReference<>(() -> { });
   private long removedAtRewrite;
   private long pausedUntilNanos = clock.monotonicNanos();

@@ -129,6 +129,7 @@ public final class Worker implements AutoCloseable {
     }
   }
 
+  /** Runs an action once, after a delay, between the runs of the task. A failed action is not retried. */
   public Timer after(Duration delay, Action action) {
     var timer = pending.addTimer(delay, () -> attempt(action));
     return () -> pending.remove(timer);

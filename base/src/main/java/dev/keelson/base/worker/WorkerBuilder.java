@@ -2,6 +2,7 @@ package dev.keelson.base.worker;
 
 import dev.keelson.base.time.Backoff;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -39,6 +40,11 @@ public final class WorkerBuilder {
   public WorkerBuilder firstAfter(Duration delay) {
     firstDelay = delay;
     return this;
+  }
+
+  /** Does not run the task until the worker is woken. */
+  public WorkerBuilder firstWhenWoken() {
+    return firstAfter(ChronoUnit.FOREVER.getDuration());
   }
 
   /** Keeps this time between the starts of two runs of the task, however often the worker is woken. */

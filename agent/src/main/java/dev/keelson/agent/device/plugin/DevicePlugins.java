@@ -13,7 +13,6 @@ import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +45,7 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
   private final LabelledCounter registrations =
       new LabelledCounter("kubelet_device_plugin_registration_total", "Registrations of device plugins.",
           "resource_name");
-  private final Worker worker = Workers.SYSTEM.named("device timer").firstAfter(ChronoUnit.FOREVER.getDuration())
+  private final Worker worker = Workers.SYSTEM.named("device timer").firstWhenWoken()
       .atMostEvery(NOTIFY_INTERVAL_MIN).build(this::notifyListeners);
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
