@@ -60,16 +60,17 @@ public final class FencedPods implements PodFence, LeaseWriter, AutoCloseable {
   public void resume(boolean nodeHasPods) throws IOException {
     guardWorker.start();
     onGuardWorker(() -> guarded.resume(nodeHasPods));
+    guardWorker.post(() -> guarded.onFirstPod(guardWorker::wake));
   }
 
   /**
-   * Renews the lease, claims the pods and updates the guard while the node has fenced pods, until the result is closed.
-   * Each has its own worker, because a slow webhook must not delay a renewal, nor a dead server the guard's restart.
+   * Renews the lease and claims the pods while the node has fenced pods, until the result is closed. Each has its own
+   * worker, because a slow webhook must not delay a renewal, nor a dead server the guard's restart.
    */
   public AutoCloseable keepLease(Runnable renewLease) {
     var renewals = repeatWhileAnyPod("fencing lease", Fencing.RENEWAL_PERIOD, renewLease);
     var claims = repeatWhileAnyPod("fencing claims", PERIOD, this::claimAll);
-    guardWorker.post(() -> guarded.onFirstPod(() -> List.of(renewals, claims, guardWorker).forEach(Worker::wake)));
+    guardWorker.post(() -> guarded.onFirstPod(() -> List.of(renewals, claims).forEach(Worker::wake)));
     renewals.start();
     claims.start();
     return () -> List.of(renewals, claims).forEach(Worker::cancel);

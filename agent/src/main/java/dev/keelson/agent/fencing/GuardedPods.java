@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.types.core.v1.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -37,7 +38,7 @@ final class GuardedPods {
   private final Map<String, FencedPod> pods = new HashMap<>();
   /** The uids of the pods that may still get a cgroup. */
   private final Set<String> retained = new HashSet<>();
-  private Runnable onFirstPod = () -> { };
+  private final List<Runnable> onFirstPod = new ArrayList<>();
   private boolean knowsAllPods;
   private Optional<String> guardProblem = Optional.empty();
   private boolean guardRuns;
@@ -69,7 +70,7 @@ final class GuardedPods {
 
   /** Runs the action now, and whenever the node goes from no fenced pods to one. */
   void onFirstPod(Runnable action) {
-    onFirstPod = action;
+    onFirstPod.add(action);
     action.run();
   }
 
@@ -108,7 +109,7 @@ final class GuardedPods {
       pods.put(pod.uid(), pod);
       status = new Status(List.copyOf(pods.values()), status.enforced());
       if (first) {
-        onFirstPod.run();
+        onFirstPod.forEach(Runnable::run);
       }
     }
   }
