@@ -2,6 +2,7 @@ package dev.keelson.serving.memory;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.ThreadMXBean;
+import dev.keelson.base.memory.Pages;
 import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -1,5 +1,6 @@
 package dev.keelson.raft.ratis.internal;
 
+import dev.keelson.base.memory.Pages;
 import dev.keelson.raft.FaultHandler;
 import java.io.IOException;
 import java.lang.reflect.AccessibleObject;
@@ -7,6 +8,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,6 +52,7 @@ public final class RatisInternals implements DirectLog {
   private final RaftLog log;
   private final Object worker;
   private final ApplyLoop applyLoop;
+  private final Pages pages = new Pages();
   private @Nullable Object knownSegment; // Only the log worker uses it.
 
   /** Each constant names a class below {@code org.apache.ratis}, and one of its fields or methods. */
@@ -82,6 +85,7 @@ public final class RatisInternals implements DirectLog {
     DURABLE_INDEX(LOG + "Worker$WriteLogTasks", "index"),
     SEGMENT(LOG + "Worker", "out"),
     SEGMENT_BUFFER(LOG + "OutputStream", "out"),
+    WRITE_BUFFER("server.raftlog.segmented.BufferedWriteChannel", "writeBuffer"),
     SEGMENT_CHANNEL("server.raftlog.segmented.BufferedWriteChannel", "fileChannel");
 
     private final String qualified;
@@ -284,6 +288,10 @@ public final class RatisInternals implements DirectLog {
     }
     Object buffered = Name.SEGMENT_BUFFER.get(now);
     Name.SEGMENT_CHANNEL.set(buffered, new SegmentChannel((FileChannel) Name.SEGMENT_CHANNEL.get(buffered)));
+    if (knownSegment == null) {
+      // All segments share one buffer for the longest entry, 12 MB. Java has touched all its pages to zero them.
+      pages.release((ByteBuffer) Name.WRITE_BUFFER.get(buffered));
+    }
     knownSegment = now;
     return true;
   }

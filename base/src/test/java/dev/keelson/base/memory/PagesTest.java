@@ -1,8 +1,9 @@
-package dev.keelson.serving.memory;
+package dev.keelson.base.memory;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,17 @@ final class PagesTest {
     for (int i = 0; i < arrays.size(); i += 2) {
       assertArrayEquals(ones(), arrays.get(i));
     }
+  }
+
+  @Test
+  void a_direct_buffer_keeps_the_bytes_before_its_position() {
+    var buffer = ByteBuffer.allocateDirect(ARRAY_BYTES).put(ones());
+    pages.release(buffer.position(ARRAY_BYTES - 1));
+    pages.release(buffer.position(70_001));
+    var after = new byte[ARRAY_BYTES];
+    buffer.get(0, after);
+    assertArrayEquals(Arrays.copyOf(ones(), 70_001), Arrays.copyOf(after, 70_001));
+    assertTrue(IntStream.range(0, ARRAY_BYTES).filter(at -> after[at] == 0).count() >= 64 << 10);
   }
 
   private static byte[] ones() {
