@@ -5,26 +5,35 @@ import dev.keelson.base.time.SystemTime;
 import dev.keelson.base.time.Time;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Polls on the calling thread until something is true, as in {@code Wait.atMost(limit).every(pause).until(check)}. The
  * first attempt is at once, and the last at the deadline. Immutable; each call starts its own deadline.
+ *
+ * @param pauses gives the pause after a number of failed attempts
  */
-public record Wait(Duration limit, int attemptsMax, Backoff pauses, Time clock) {
-  private static final Backoff DEFAULT_PAUSES = new Backoff(Duration.ofMillis(100), Duration.ofMillis(100));
+public record Wait(Duration limit, int attemptsMax, IntFunction<Duration> pauses, Time clock) {
+  private static final Duration DEFAULT_PAUSE = Duration.ofMillis(100);
   private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
   private static final int UNLIMITED = -1;
 
   public static Wait atMost(Duration limit) {
-    return new Wait(limit, UNLIMITED, DEFAULT_PAUSES, SystemTime.CLOCK);
+    return new Wait(limit, UNLIMITED, _ -> DEFAULT_PAUSE, SystemTime.CLOCK);
   }
 
   /** Gives up after this many attempts, however long they take. */
   public static Wait forAttempts(int attemptsMax) {
-    return new Wait(FOREVER, attemptsMax, DEFAULT_PAUSES, SystemTime.CLOCK);
+    return new Wait(FOREVER, attemptsMax, _ -> DEFAULT_PAUSE, SystemTime.CLOCK);
+  }
+
+  /** Makes one attempt before each of these pauses, and one after the last. */
+  public static Wait withPauses(List<Duration> pauses) {
+    return new Wait(FOREVER, pauses.size() + 1, failures -> pauses.get(failures - 1), SystemTime.CLOCK);
   }
 
   /** Waits until the thread is interrupted. */
@@ -36,8 +45,8 @@ public record Wait(Duration limit, int attemptsMax, Backoff pauses, Time clock) 
     return backingOff(new Backoff(pause, pause));
   }
 
-  public Wait backingOff(Backoff pauses) {
-    return new Wait(limit, attemptsMax, pauses, clock);
+  public Wait backingOff(Backoff backoff) {
+    return new Wait(limit, attemptsMax, backoff::after, clock);
   }
 
   /** Measures and pauses with this clock, which a test can replace with one that does not block. */
@@ -99,7 +108,7 @@ public record Wait(Duration limit, int attemptsMax, Backoff pauses, Time clock) 
       if (!left.isPositive() || failures + 1 == attemptsMax) {
         return false;
       }
-      var pause = pauses.after(++failures);
+      var pause = pauses.apply(++failures);
       clock.pause(pause.compareTo(left) < 0 ? pause : left);
       return true;
     }

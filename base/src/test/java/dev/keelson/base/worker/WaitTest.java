@@ -44,6 +44,12 @@ final class WaitTest {
   }
 
   @Test
+  void takes_its_pauses_from_a_list() throws Exception {
+    assertFalse(Wait.withPauses(List.of(ofSeconds(5), ofSeconds(1))).on(clock).until(() -> attempt() < 0));
+    assertEquals(List.of(0L, 5L, 6L), attempts);
+  }
+
+  @Test
   void counts_the_attempts_of_a_loop() throws Exception {
     var failures = new ArrayList<Integer>();
     var loop = tenSeconds.start();

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Selection;
@@ -169,16 +170,7 @@ public final class ReferencedObjects {
   }
 
   private static List<ObjectNode> retry(Supplier<List<ObjectNode>> request) throws InterruptedException {
-    for (var pause : FORBIDDEN_PAUSES) {
-      try {
-        return request.get();
-      } catch (Refusal refusal) {
-        if (refusal.reason() != Reason.FORBIDDEN) {
-          throw refusal;
-        }
-        Thread.sleep(pause);
-      }
-    }
-    return request.get();
+    return Wait.withPauses(FORBIDDEN_PAUSES).retrying(
+        failed -> failed instanceof Refusal refusal && refusal.reason() == Reason.FORBIDDEN, request::get);
   }
 }

@@ -13,8 +13,7 @@ import java.util.concurrent.TimeUnit;
  * Rejects requests that take too long (apiserver's WithTimeoutForNonLongRunningRequests). Their result is then unknown:
  * the write may have been stored. A response that has started may take longer, as long as its client reads.
  *
- * <p>The thread "deadlines" fires the timeouts. It is not a worker, because each new timer wakes a worker, and every
- * request sets one.
+ * <p>The thread "deadlines" fires the timeouts. It is not a worker, because a worker's timers do not repeat.
  */
 final class Deadlines implements AutoCloseable {
   /** kube-apiserver's {@code --request-timeout}; a client may only ask for less. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.worker.Wait;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
@@ -13,6 +14,7 @@ import java.time.InstantSource;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /** Sends TokenReviews or SubjectAccessReviews to a webhook, and retries temporary failures. Thread-safe; blocks. */
 public final class ReviewClient {
@@ -20,8 +22,9 @@ public final class ReviewClient {
   public static final Duration TIMEOUT_MAX = Duration.ofSeconds(30);
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final int ATTEMPTS = 5;
-  private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
+  /** Each pause is half as long again as the one before, as in Kubernetes. */
+  private static final Wait RETRIES = Wait.withPauses(
+      Stream.iterate(Duration.ofMillis(500), pause -> pause.multipliedBy(3).dividedBy(2)).limit(4).toList());
   private static final Set<Integer> RETRYABLE_STATUSES = Set.of(429, 500, 502, 503, 504);
   /** Clients without credentials can cause calls, and each call takes a connection. */
   private static final int CALLS_MAX = 64;
@@ -63,20 +66,20 @@ public final class ReviewClient {
 
   private HttpEndpoint.Response withRetries(byte[] review) throws IOException {
     try {
-      var backoff = INITIAL_BACKOFF;
-      for (int attempt = 1; attempt < ATTEMPTS; attempt++) {
+      var attempts = RETRIES.start();
+      while (true) {
         try {
           var response = post(review);
-          if (!RETRYABLE_STATUSES.contains(response.status())) {
+          if (!RETRYABLE_STATUSES.contains(response.status()) || !attempts.awaitNext()) {
             return response;
           }
-        } catch (SocketException | EOFException _) {
-          // The connection broke. A refused one is a DialException, and is not retried, as in kube-apiserver.
+        } catch (SocketException | EOFException broken) {
+          // A refused connection is a DialException, and is not retried, as in kube-apiserver.
+          if (!attempts.awaitNext()) {
+            throw broken;
+          }
         }
-        Thread.sleep(backoff);
-        backoff = backoff.multipliedBy(3).dividedBy(2);
       }
-      return post(review);
     } catch (InterruptedException stopped) {
       throw new IOException("context canceled", stopped);
     }
