@@ -124,7 +124,7 @@ final class NodeAgent {
   static final Path CONTAINERD_STATE = Path.of("/run/keelson/containerd");
 
   private static final int REPORTS_IN_FLIGHT = 8;
-  /** As in kubelet: long enough for the pod of a driver to be replaced. */
+  /** This is kubelet's value. It is long enough for a driver's pod to be replaced. */
   private static final Duration DRIVER_GRACE = Duration.ofSeconds(30);
 
   private final AgentSettings settings;

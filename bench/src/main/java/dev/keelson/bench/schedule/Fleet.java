@@ -26,7 +26,7 @@ public final class Fleet {
   private static final int ZONES = 3;
   private static final int APPS = 10;
 
-  /** As in the load tests of Kubernetes' scalability group. */
+  /** The load tests of Kubernetes' scalability group use the same value. */
   private static final int PODS_PER_NODE = 30;
 
   private static final Profile DEFAULT_PROFILE = SchedulerConfiguration.defaults().profiles().firstEntry().getValue();

@@ -26,7 +26,7 @@ record ProjectQuotas(Path volumes, Linux linux, Runner runner) {
 
   /** Above the ids that administrators and container runtimes use. */
   private static final int ID_MIN = 1 << 28;
-  /** As in a disk image; empty files must not use up the disk's inodes. */
+  /** Disk images have the same ratio. Empty files must not use up the disk's inodes. */
   private static final int BYTES_PER_INODE = 8192;
 
   interface Runner {

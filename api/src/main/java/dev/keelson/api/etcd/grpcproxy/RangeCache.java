@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RangeCache implements ClientInterceptor {
   static final Duration AGE_MAX = Duration.ofSeconds(5);
-  /** As in etcd. */
+  /** etcd has the same limit. */
   private static final int ENTRIES_MAX = 2048;
   /** The limit in serialized bytes. With small keys, the objects take several times as much. */
   private static final int BYTES_MAX = 8 << 20;

@@ -24,7 +24,7 @@ record DiscoveryV2Keys(URI directory, Proxy proxy) implements DiscoveryRegistry 
   /** Not one of etcd's error codes: the response is not from the v2 keys API. */
   private static final int NOT_KEYS_API = 0;
 
-  /** As in etcd. */
+  /** etcd uses the same value. */
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
 
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);

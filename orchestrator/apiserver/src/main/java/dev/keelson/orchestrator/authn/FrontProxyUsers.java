@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Authenticates users whom a front proxy names in headers; the proxy presents its own certificate. */
+/** Authenticates a front proxy by its certificate, and takes the user's name from its headers. */
 public final class FrontProxyUsers {
   private final ClientCertificates proxies;
   private final ProxyHeaders headers;
