@@ -72,8 +72,8 @@ final class Flags {
       new Flag("raft-read-timeout", DURATION, "5s", MEMBER, NONE, "Read timeout for peer connections."),
       new Flag("raft-write-timeout", DURATION, "5s", MEMBER, NONE, "Write timeout for peer connections."),
       new Flag("feature-gates", TEXT, "", MEMBER, HERE,
-          "Feature gates, as comma-separated NAME=true or NAME=false. Only LeaseCheckpoint has an effect (AllAlpha"
-          + " includes it). FastLeaseKeepAlive is always on."),
+          "Feature gates, as comma-separated NAME=true or NAME=false. LeaseCheckpoint, InitialCorruptCheck and"
+          + " CompactHashCheck have an effect (AllAlpha includes them). FastLeaseKeepAlive is always on."),
 
       new Flag("initial-advertise-peer-urls", LIST, "http://localhost:2380", CLUSTERING, HERE,
           "URLs at which other members reach this member."),
