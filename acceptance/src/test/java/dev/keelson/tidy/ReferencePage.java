@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A page in docs/reference whose tables are generated. {@code -Drewrite=true} updates their rows and nothing else. */
+/** A page in docs/reference with generated parts. {@code -Drewrite=true} updates those and nothing else. */
 public record ReferencePage(String name) {
   public String text() throws IOException {
     return Files.readString(file());
@@ -26,6 +26,16 @@ public record ReferencePage(String name) {
       Files.writeString(file(), table.replaceFirst("$1" + Matcher.quoteReplacement(generated)));
     } else {
       assertEquals(generated, table.group(2), name + " is out of date; run this test with -Drewrite=true");
+    }
+  }
+
+  /** Compares everything after the page's introduction. */
+  public void assertSections(String generated) throws IOException {
+    var page = text().split("\n## ", 2)[0] + generated;
+    if (Boolean.getBoolean("rewrite")) {
+      Files.writeString(file(), page);
+    } else {
+      assertEquals(page, text(), name + " is out of date; run this test with -Drewrite=true");
     }
   }
 

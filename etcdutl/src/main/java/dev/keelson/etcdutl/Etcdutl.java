@@ -40,7 +40,7 @@ public final class Etcdutl {
     System.exit(code);
   }
 
-  static int run(List<String> arguments, Terminal terminal) {
+  public static int run(List<String> arguments, Terminal terminal) {
     boolean forEtcdctl = !arguments.isEmpty() && arguments.getFirst().equals(FOR_ETCDCTL);
     var words = forEtcdctl ? arguments.subList(1, arguments.size()) : arguments;
     List<Flag> global = forEtcdctl ? GlobalFlags.ALL : List.of(FORMAT, TIMEOUT);
