@@ -48,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
+import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -290,6 +291,23 @@ class AccessTest {
         assertEquals(user.equals("ann"), requireNonNull(watch.read()).getCanceled());
       }
     }
+  }
+
+  @Test
+  void a_password_can_be_changed_by_giving_its_hash() throws Exception {
+    var hash = OpenBSDBCrypt.generate("2a", "secret".toCharArray(), new byte[16], 4);
+    var change = "{\"name\":\"hal\",\"hashedPassword\":\"%s\"}";
+    var login = "{\"name\":\"hal\",\"password\":\"%s\"}";
+    assertEquals(200, ask("POST", "/v3/auth/user/add", token("root"), login.formatted("pw")).statusCode());
+    for (var malformed : List.of(hash, "YWJj")) {
+      assertEquals(400, ask("POST", "/v3/auth/user/changepw", token("root"), change.formatted(malformed)).statusCode());
+    }
+    assertEquals(200, ask("POST", "/v3/auth/authenticate", "", login.formatted("pw")).statusCode());
+
+    var encoded = Base64.getEncoder().encodeToString(hash.getBytes(StandardCharsets.UTF_8));
+    assertEquals(200, ask("POST", "/v3/auth/user/changepw", token("root"), change.formatted(encoded)).statusCode());
+    assertEquals(200, ask("POST", "/v3/auth/authenticate", "", login.formatted("secret")).statusCode());
+    assertEquals(400, ask("POST", "/v3/auth/authenticate", "", login.formatted("")).statusCode());
   }
 
   private static ClientInterceptor withToken(String user) throws IOException, InterruptedException {

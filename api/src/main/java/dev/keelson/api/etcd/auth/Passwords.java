@@ -1,17 +1,21 @@
 package dev.keelson.api.etcd.auth;
 
 import dev.keelson.api.etcd.call.Readers;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
 /** Hashes passwords with bcrypt, as etcd does. Thread-safe. Bcrypt is slow, so it runs on the thread "password". */
 public final class Passwords implements AutoCloseable {
   private static final int SALT_BYTES = 16;
+  private static final Pattern HASH = Pattern.compile("\\$2[aby]\\$(0[4-9]|[12]\\d|3[01])\\$[./A-Za-z0-9]{53}");
 
   /** Bcrypt ignores the rest of a longer password. */
   private static final int PASSWORD_BYTES_MAX = 72;
@@ -37,6 +41,19 @@ public final class Passwords implements AutoCloseable {
       random.nextBytes(salt);
       return OpenBSDBCrypt.generate(bytes(password), salt, cost);
     });
+  }
+
+  /** Decodes a hash that a client has computed. Fails unless it is a bcrypt hash in base64. */
+  static CompletableFuture<String> decodeHash(String base64) {
+    String hash;
+    try {
+      hash = new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException _) {
+      hash = "";
+    }
+    return HASH.matcher(hash).matches() ? CompletableFuture.completedFuture(hash)
+        : CompletableFuture.failedFuture(Status.INVALID_ARGUMENT
+            .withDescription("etcdserver: hashedPassword must be a bcrypt hash in base64").asRuntimeException());
   }
 
   /** Whether the password matches the hash. Completes at once for a cached password. */

@@ -49,8 +49,10 @@ record Users(AuthService auth, Passwords passwords) {
   }
 
   private CompletableFuture<AuthUserChangePasswordResponse> changePassword(AuthUserChangePasswordRequest request) {
-    return passwords.hash(request.getPassword())
-        .thenCompose(hashed -> auth.change(new AuthCommand.ChangePassword(request.getName(), hashed)))
+    var hash = request.getHashedPassword().isEmpty()
+        ? passwords.hash(request.getPassword())
+        : Passwords.decodeHash(request.getHashedPassword());
+    return hash.thenCompose(hashed -> auth.change(new AuthCommand.ChangePassword(request.getName(), hashed)))
         .thenApply(header -> AuthUserChangePasswordResponse.newBuilder().setHeader(header).build());
   }
 
