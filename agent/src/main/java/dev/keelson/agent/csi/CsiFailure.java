@@ -6,8 +6,6 @@ import java.util.Set;
 
 /** An operation on a driver's volume has failed. The message is shown in an event, so it has no secrets. */
 public final class CsiFailure extends Exception {
-  private static final long serialVersionUID = 1;
-
   /** After these codes, the driver may have done the work, or may still be doing it. */
   private static final Set<Code> UNCERTAIN =
       Set.of(Code.CANCELLED, Code.DEADLINE_EXCEEDED, Code.UNAVAILABLE, Code.RESOURCE_EXHAUSTED, Code.ABORTED);

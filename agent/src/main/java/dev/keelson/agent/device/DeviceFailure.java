@@ -2,8 +2,6 @@ package dev.keelson.agent.device;
 
 /** The devices of a pod could not be prepared, found or released. It is safe to try again. */
 public final class DeviceFailure extends Exception {
-  private static final long serialVersionUID = 1;
-
   public DeviceFailure(String message) {
     super(message);
   }

@@ -10,8 +10,6 @@ public final class LinuxFailure extends IOException {
   /** EINVAL: the kernel does not accept an argument. */
   public static final int EINVAL = 22;
 
-  private static final long serialVersionUID = 1;
-
   private final int errno;
 
   public LinuxFailure(String message, int errno) {

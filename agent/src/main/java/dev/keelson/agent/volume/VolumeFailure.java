@@ -5,8 +5,6 @@ import java.nio.file.FileSystemException;
 
 /** A volume is not available, or not yet: the pod waits, and the message is shown in an event. */
 public final class VolumeFailure extends Exception {
-  private static final long serialVersionUID = 1;
-
   /** A cause may quote a path of any length, and is written to events and to the pod's status. */
   private static final int CAUSE_CHARS_MAX = 800;
 

@@ -1,11 +1,7 @@
 package dev.keelson.etcdctl.grpc;
 
-import java.io.Serial;
-
 /** A call ended with a status other than OK. */
 public final class RpcException extends Exception {
-  @Serial private static final long serialVersionUID = 1;
-
   private final transient Status status;
   private final boolean unprocessed;
 

@@ -1,12 +1,9 @@
 package dev.keelson.etcdctl.http2;
 
 import java.io.IOException;
-import java.io.Serial;
 
 /** The server violated the protocol, so the connection cannot be used any more. */
 final class Http2Exception extends IOException {
-  @Serial private static final long serialVersionUID = 1;
-
   private final ErrorCode code;
 
   Http2Exception(ErrorCode code, String text) {

@@ -1,11 +1,7 @@
 package dev.keelson.etcdctl.terminal;
 
-import java.io.Serial;
-
 /** The command has failed: contains the message for the user, and the exit code. */
 public final class Failure extends RuntimeException {
-  @Serial private static final long serialVersionUID = 1;
-
   private final int exitCode;
 
   public Failure(int exitCode, String text) {

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** An archive cannot be used. The message continues a sentence that begins with the archive's name. */
 final class BadArchive extends IOException {
-  private static final long serialVersionUID = 1L;
-
   BadArchive(String message) {
     super(message);
   }

@@ -47,8 +47,6 @@ final class Readiness implements AutoCloseable {
 
   /** The cluster was started but did not become ready. */
   static final class NotReadyException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     NotReadyException(String message) {
       super(message);
     }

@@ -124,8 +124,6 @@ final class Contexts {
 
   /** Jackson's own rule would turn texts such as 0123 or 1e3 into numbers. */
   private static final class Quoting extends StringQuotingChecker.Default {
-    private static final long serialVersionUID = 1;
-
     @Override
     public boolean needToQuoteValue(String value) {
       return !value.matches("[A-Za-z/][\\w./:@+=-]*(?<!:)") || isReservedKeyword(value);

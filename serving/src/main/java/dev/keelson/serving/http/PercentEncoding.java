@@ -9,8 +9,6 @@ public final class PercentEncoding {
 
   /** A percent sign without two hexadecimal digits; the message is Go's. */
   static final class BadEscape extends Exception {
-    private static final long serialVersionUID = 1L;
-
     BadEscape(String escape) {
       super("invalid URL escape " + GoQuote.quote(escape.getBytes(StandardCharsets.ISO_8859_1)));
     }

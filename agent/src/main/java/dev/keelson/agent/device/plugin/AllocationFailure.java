@@ -2,8 +2,6 @@ package dev.keelson.agent.device.plugin;
 
 /** A container cannot have its devices. */
 public final class AllocationFailure extends Exception {
-  private static final long serialVersionUID = 1;
-
   /** The reason in the status of a pod that is rejected for its devices. */
   public static final String REJECTED = "UnexpectedAdmissionError";
 

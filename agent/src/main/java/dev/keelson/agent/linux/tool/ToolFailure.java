@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** A program could not be started, or returned an error; the message is the program's own. */
 public final class ToolFailure extends IOException {
-  private static final long serialVersionUID = 1;
-
   public ToolFailure(String message) {
     super(message);
   }

@@ -2,8 +2,6 @@ package dev.keelson.agent.pod.environment;
 
 /** A container cannot be created as its pod specifies. The status shows it as CreateContainerConfigError. */
 public final class ConfigFailure extends Exception {
-  private static final long serialVersionUID = 1;
-
   public ConfigFailure(String message) {
     super(message);
   }

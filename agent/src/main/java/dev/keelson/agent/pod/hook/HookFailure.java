@@ -2,8 +2,6 @@ package dev.keelson.agent.pod.hook;
 
 /** A lifecycle hook failed; the message is the one that the container's status shows. */
 public final class HookFailure extends Exception {
-  private static final long serialVersionUID = 1L;
-
   private final String hook;
 
   HookFailure(String hook, String message) {

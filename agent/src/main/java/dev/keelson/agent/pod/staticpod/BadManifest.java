@@ -2,8 +2,6 @@ package dev.keelson.agent.pod.staticpod;
 
 /** A file is not a valid pod. The message explains why, for its author. */
 final class BadManifest extends Exception {
-  private static final long serialVersionUID = 1;
-
   BadManifest(String message) {
     super(message);
   }

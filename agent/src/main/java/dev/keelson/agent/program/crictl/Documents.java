@@ -64,8 +64,6 @@ final class Documents {
 
   /** Without quotes, a reader would take IDs such as 12e4, and timestamps, for numbers and times. */
   private static final class Quoting extends StringQuotingChecker.Default {
-    private static final long serialVersionUID = 1;
-
     @Override
     public boolean needToQuoteValue(String value) {
       return super.needToQuoteValue(value) || looksLikeYAMLNumber(value);

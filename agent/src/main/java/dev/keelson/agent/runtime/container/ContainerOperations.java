@@ -77,8 +77,6 @@ public final class ContainerOperations {
 
   /** The container could not be started; {@code reason} is for its status. */
   public static final class StartFailure extends Exception {
-    private static final long serialVersionUID = 1;
-
     private final String reason;
     private final transient @Nullable Instance instance;
 

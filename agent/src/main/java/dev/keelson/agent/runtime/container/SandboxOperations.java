@@ -50,8 +50,6 @@ public final class SandboxOperations {
 
   /** The sandbox could not be created. It is safe to try again. */
   public static final class SandboxFailure extends Exception {
-    private static final long serialVersionUID = 1;
-
     private final String reason;
     private final boolean refusedByRuntime;
 

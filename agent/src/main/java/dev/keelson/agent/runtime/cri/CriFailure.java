@@ -6,8 +6,6 @@ import io.grpc.StatusRuntimeException;
 
 /** A request to the container runtime failed: the runtime refused it with a message, or did not respond. */
 public final class CriFailure extends Exception {
-  private static final long serialVersionUID = 1;
-
   private final Status.Code code;
 
   public CriFailure(StatusRuntimeException refused) {

@@ -39,8 +39,6 @@ public final class ImagePuller {
 
   /** An image is not available; {@code reason} is for the container's status. */
   private static final class PullFailure extends Exception {
-    private static final long serialVersionUID = 1;
-
     private final String reason;
 
     PullFailure(String reason, String message) {

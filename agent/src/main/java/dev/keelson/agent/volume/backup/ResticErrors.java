@@ -12,8 +12,6 @@ final class ResticErrors {
 
   /** A failure without a known cause outside the repository, which may therefore be damaged. */
   static final class Unexplained extends IOException {
-    private static final long serialVersionUID = 1;
-
     /** The line of restic's output that reports corrupt data; empty if there is none. */
     final String corruption;
 

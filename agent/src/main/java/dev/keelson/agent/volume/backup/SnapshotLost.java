@@ -5,8 +5,6 @@ import java.io.IOException;
 
 /** A restore has failed because of what the repository holds, and not because of the node or the network. */
 public final class SnapshotLost extends IOException {
-  private static final long serialVersionUID = 1;
-
   private final transient LostSnapshots loss;
 
   public SnapshotLost(String message, LostSnapshots loss) {

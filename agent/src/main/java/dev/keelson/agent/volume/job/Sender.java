@@ -124,8 +124,6 @@ final class Sender {
 
   /** The target's copy has reached its size limit. */
   private static final class TargetFull extends IOException {
-    private static final long serialVersionUID = 1;
-
     TargetFull(String message) {
       super(message);
     }

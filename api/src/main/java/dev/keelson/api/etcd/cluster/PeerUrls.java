@@ -11,8 +11,6 @@ public final class PeerUrls {
 
   /** The URLs are invalid. Messages match those of Go and etcd. */
   public static final class InvalidUrlException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     public InvalidUrlException(String message) {
       super(message);
     }

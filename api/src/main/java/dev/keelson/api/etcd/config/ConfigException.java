@@ -2,8 +2,6 @@ package dev.keelson.api.etcd.config;
 
 /** The configuration is invalid. The message is one sentence for the operator: what is wrong, and what to do. */
 public final class ConfigException extends Exception {
-  private static final long serialVersionUID = 1L;
-
   /** The exit code of Go's flag package for a command line that cannot be parsed. */
   public static final int BAD_COMMAND_LINE = 2;
 

@@ -2,8 +2,6 @@ package dev.keelson.api.etcd.gateway;
 
 /** The body is not a valid request; the message is that of Go's decoder. */
 final class BadJson extends Exception {
-  private static final long serialVersionUID = 1;
-
   BadJson(String reason) {
     super(reason, null, false, false);
   }

@@ -2,8 +2,6 @@ package dev.keelson.api.etcd.member;
 
 /** The data directory or the cluster configuration is unusable. The message is one sentence, with the remedy. */
 public final class DirectoryException extends Exception {
-  private static final long serialVersionUID = 1L;
-
   public DirectoryException(String message) {
     super(message);
   }

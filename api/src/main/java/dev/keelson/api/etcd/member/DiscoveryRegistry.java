@@ -24,7 +24,6 @@ interface DiscoveryRegistry {
 
   /** An error response of the other etcd, with its message. */
   final class Refusal extends Exception {
-    private static final long serialVersionUID = 1L;
     private final int code;
 
     Refusal(int code, String text) {

@@ -37,8 +37,6 @@ public final class GatewayCommand {
 
   /** An invalid command line. The message includes the remedy. */
   static final class UsageException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private UsageException(String text) {
       super(text);
     }

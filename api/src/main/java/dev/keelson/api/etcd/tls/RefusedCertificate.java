@@ -10,8 +10,6 @@ import javax.net.ssl.SSLEngine;
 
 /** A refused client certificate, with details for the log that are gone from the session once the handshake fails. */
 final class RefusedCertificate extends CertificateException {
-  private static final long serialVersionUID = 1L;
-
   final String serverName;
   final transient List<String> ipAddresses;
   final transient List<String> dnsNames;

@@ -1,13 +1,10 @@
 package dev.keelson.etcdctl.v2.client;
 
 import dev.keelson.etcdctl.v2.http.HttpException;
-import java.io.Serial;
 import java.util.List;
 
 /** A request failed; messages are those of etcd's Go client. */
 public abstract sealed class ClientException extends Exception {
-  @Serial private static final long serialVersionUID = 1;
-
   private ClientException(String text) {
     super(text, null, false, false);
   }
@@ -28,8 +25,6 @@ public abstract sealed class ClientException extends Exception {
 
   /** An error response from etcd, with its error code. */
   public static final class Refused extends ClientException {
-    @Serial private static final long serialVersionUID = 1;
-
     Refused(String code, String message, String cause, String index) {
       super(code + ": " + message + " (" + cause + ") [" + index + "]");
     }
@@ -37,8 +32,6 @@ public abstract sealed class ClientException extends Exception {
 
   /** An invalid or unsuccessful response, or an invalid endpoint. */
   public static final class Invalid extends ClientException {
-    @Serial private static final long serialVersionUID = 1;
-
     Invalid(String text) {
       super(text);
     }
@@ -46,8 +39,6 @@ public abstract sealed class ClientException extends Exception {
 
   /** The endpoint did not respond. */
   public static final class Unreachable extends ClientException {
-    @Serial private static final long serialVersionUID = 1;
-
     private final HttpException.Kind kind;
     private final boolean unsent;
 
@@ -73,8 +64,6 @@ public abstract sealed class ClientException extends Exception {
 
   /** The request failed on every endpoint that was tried. */
   public static final class Unavailable extends ClientException {
-    @Serial private static final long serialVersionUID = 1;
-
     private final transient List<ClientException> causes;
 
     Unavailable(List<ClientException> causes) {
@@ -103,8 +92,6 @@ public abstract sealed class ClientException extends Exception {
 
   /** The members have published no client URLs. */
   public static final class NoEndpoints extends ClientException {
-    @Serial private static final long serialVersionUID = 1;
-
     NoEndpoints() {
       super("client: no endpoints available");
     }

@@ -1,11 +1,7 @@
 package dev.keelson.etcdctl.v2.http;
 
-import java.io.Serial;
-
 /** The request got no response; the message is Go's. */
 public final class HttpException extends Exception {
-  @Serial private static final long serialVersionUID = 1;
-
   /** The cause of the failure. */
   public enum Kind {
     /** The connection failed or broke, so another endpoint can be used. */

@@ -283,7 +283,6 @@ public final class Availability implements AutoCloseable {
   }
 
   private static final class Unavailable extends Exception {
-    private static final long serialVersionUID = 1;
     private final transient Condition condition;
 
     Unavailable(String reason, String message) {

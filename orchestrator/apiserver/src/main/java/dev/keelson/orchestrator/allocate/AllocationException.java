@@ -2,8 +2,6 @@ package dev.keelson.orchestrator.allocate;
 
 /** An address or port is not available; the message is kube-apiserver's. */
 final class AllocationException extends Exception {
-  private static final long serialVersionUID = 1;
-
   AllocationException(String message) {
     super(message, null, false, false);
   }

@@ -25,8 +25,6 @@ final class FieldsV1 {
   private FieldsV1() {}
 
   static final class Malformed extends Exception {
-    private static final long serialVersionUID = 1;
-
     Malformed(String message) {
       super(message, null, false, false);
     }

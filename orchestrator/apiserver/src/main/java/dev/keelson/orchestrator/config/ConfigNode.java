@@ -25,8 +25,6 @@ public record ConfigNode(JsonNode json, String path) {
 
   /** A mistake in the file; {@link #read} adds the file's name and the line. */
   public static final class Invalid extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     public Invalid(FieldError error) {
       super(error.text(), null, false, false);
     }

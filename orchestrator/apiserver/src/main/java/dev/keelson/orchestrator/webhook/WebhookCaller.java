@@ -17,8 +17,6 @@ public interface WebhookCaller {
 
   /** The webhook gave no valid response. */
   final class CallFailed extends Exception {
-    private static final long serialVersionUID = 1;
-
     public CallFailed(String message) {
       super(message);
     }

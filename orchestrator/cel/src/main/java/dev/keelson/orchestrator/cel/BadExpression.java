@@ -2,8 +2,6 @@ package dev.keelson.orchestrator.cel;
 
 /** An expression cannot be compiled or evaluated. */
 public sealed class BadExpression extends RuntimeException permits Budget.Spent {
-  private static final long serialVersionUID = 1;
-
   private final String text;
 
   public BadExpression(String text) {

@@ -34,8 +34,6 @@ public final class Budget {
 
   /** Stops evaluation because a cost limit was exceeded. */
   public static final class Spent extends BadExpression {
-    private static final long serialVersionUID = 1;
-
     private final boolean isPerCall;
 
     private Spent(boolean isPerCall, String text) {

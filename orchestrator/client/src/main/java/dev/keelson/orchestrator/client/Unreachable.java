@@ -2,8 +2,6 @@ package dev.keelson.orchestrator.client;
 
 /** The server did not respond. The request may or may not have been executed. */
 public final class Unreachable extends RuntimeException {
-  private static final long serialVersionUID = 1;
-
   public Unreachable(String message, Throwable cause) {
     super(message, cause);
   }

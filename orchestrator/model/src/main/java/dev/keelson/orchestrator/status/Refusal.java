@@ -7,8 +7,6 @@ public final class Refusal extends RuntimeException {
   /** The reason of core's NamespaceTerminatingCause. */
   public static final String NAMESPACE_TERMINATING = "NamespaceTerminating";
 
-  private static final long serialVersionUID = 1;
-
   private final transient Reason reason;
   private final transient int code;
   private final transient Optional<Details> details;

@@ -2,8 +2,6 @@ package dev.keelson.orchestrator.user;
 
 /** Invalid credentials. The message is for logs and TokenReviews, never for the client. */
 public final class BadCredentials extends RuntimeException {
-  private static final long serialVersionUID = 1;
-
   public BadCredentials(String why) {
     super(why, null, false, false);
   }

@@ -2,8 +2,6 @@ package dev.keelson.orchestrator.value;
 
 /** A text cannot be parsed; the message is Go's or Kubernetes'. This is a normal result, so it has no stack trace. */
 public final class InvalidValue extends RuntimeException {
-  private static final long serialVersionUID = 1;
-
   public InvalidValue(String message) {
     super(message, null, false, false);
   }

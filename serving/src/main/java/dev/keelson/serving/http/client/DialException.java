@@ -11,8 +11,6 @@ import javax.net.ssl.SSLException;
 
 /** A connection could not be opened. The message is the one of Go's dialer, because clients and tests match on it. */
 public final class DialException extends IOException {
-  private static final long serialVersionUID = 1;
-
   public DialException(String host, int port, IOException cause) {
     super(text(host, port, cause), cause);
   }

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** The server did not respond with valid HTTP/1. The message omits its bytes, which not every user may see. */
 public final class MalformedResponseException extends IOException {
-  private static final long serialVersionUID = 1;
-
   private final String line;
 
   MalformedResponseException(String line) {

@@ -32,8 +32,6 @@ public final class Port {
 
   /** The container has no such port. */
   public static final class BadPort extends Exception {
-    private static final long serialVersionUID = 1L;
-
     BadPort(String message) {
       super(message);
     }

@@ -1,11 +1,7 @@
 package dev.keelson.api.etcd.v2.auth;
 
-import java.io.Serial;
-
 /** An error of {@code /v2/auth}. */
 final class AuthRefusal extends RuntimeException {
-  @Serial private static final long serialVersionUID = 1;
-
   private final int status;
 
   AuthRefusal(int status, String message) {

@@ -19,8 +19,6 @@ record KeysParameters(
 
   /** The first validation error of a request. */
   static final class InvalidParameter extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final transient KeysError error;
 
     InvalidParameter(KeysError.Kind kind, String cause) {

@@ -23,8 +23,6 @@ public record WebhookBackend(HttpEndpoint endpoint, Duration initialBackoff) imp
 
   /** A failure that a retry would not fix. */
   private static final class Rejected extends IOException {
-    private static final long serialVersionUID = 1;
-
     Rejected(String message) {
       super(message);
     }

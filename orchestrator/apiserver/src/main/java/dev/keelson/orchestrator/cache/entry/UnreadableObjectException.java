@@ -2,8 +2,6 @@ package dev.keelson.orchestrator.cache.entry;
 
 /** The value of a key in the store is not an object. */
 public final class UnreadableObjectException extends RuntimeException {
-  private static final long serialVersionUID = 1;
-
   UnreadableObjectException(String what, Throwable cause) {
     super("the stored object " + what + " cannot be read: " + cause.getMessage(), cause);
   }

@@ -36,8 +36,6 @@ public final class Meter implements CelEvaluationListener {
 
   /** Must be a CelRuntimeException: otherwise the library prints the function's arguments, which may be huge. */
   private static final class Exceeded extends CelRuntimeException {
-    private static final long serialVersionUID = 1;
-
     Exceeded() {
       super(new IllegalStateException("actual cost limit exceeded"), CelErrorCode.ITERATION_BUDGET_EXCEEDED);
     }

@@ -94,8 +94,6 @@ final class Correlator {
 
   private static <K, V> Map<K, V> lruMap() {
     return new LinkedHashMap<>(16, 0.75f, true) {
-      private static final long serialVersionUID = 1;
-
       @Override
       protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
         return size() > Limits.CACHE_SIZE;

@@ -32,7 +32,6 @@ final class TunnelConnection implements Closeable {
 
   /** The server has responded without an upgrade. */
   static final class Rejected extends IOException {
-    private static final long serialVersionUID = 1;
     private final int status;
 
     Rejected(int status) {

@@ -31,8 +31,6 @@ final class MetricReader {
 
   /** A metric that cannot be read: the reason for the condition and the event, and the whole message. */
   static final class Unreadable extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     private final String reason;
     private final String fullMessage;
 

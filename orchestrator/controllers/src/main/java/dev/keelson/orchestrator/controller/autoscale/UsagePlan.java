@@ -35,8 +35,6 @@ final class UsagePlan {
 
   /** No replica count can be computed from the metrics. */
   static final class MetricUnavailable extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     MetricUnavailable(String message) {
       super(message, null, false, false);
     }

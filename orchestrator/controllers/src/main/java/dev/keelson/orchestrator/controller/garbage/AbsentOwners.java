@@ -15,8 +15,6 @@ final class AbsentOwners {
 
   private final Set<Absence> known = Collections.synchronizedSet(Collections.newSetFromMap(
       new LinkedHashMap<Absence, Boolean>() {
-        private static final long serialVersionUID = 1;
-
         @Override
         protected boolean removeEldestEntry(Map.Entry<Absence, Boolean> eldest) {
           return size() > UIDS_MAX;

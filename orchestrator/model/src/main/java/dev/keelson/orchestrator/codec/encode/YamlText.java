@@ -17,8 +17,6 @@ public final class YamlText {
       Pattern.compile("\\d{4}-\\d\\d?-\\d\\d?([Tt ].*)?|[-+]?\\d[\\d_]*(:[0-5]?\\d)+(\\.[\\d_]*)?");
 
   private static final StringQuotingChecker QUOTING = new StringQuotingChecker.Default() {
-    private static final long serialVersionUID = 1L;
-
     @Override
     public boolean needToQuoteValue(String value) {
       return super.needToQuoteValue(value) || NEEDS_QUOTES.matcher(value).matches();

@@ -2,8 +2,6 @@ package dev.keelson.orchestrator.codec.error;
 
 /** A document cannot be parsed; the message is Go's. Callers of this package get a {@code Refusal} instead. */
 public final class Unreadable extends RuntimeException {
-  private static final long serialVersionUID = 1;
-
   public Unreadable(String message) {
     super(message, null, false, false);
   }

@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
 /** An immutable array whose items are immutable too. */
 @SuppressWarnings("unchecked") // ArrayNode narrows the generic result of deepCopy
 final class FrozenArray extends ArrayNode {
-  private static final long serialVersionUID = 1;
-
   private final int hash;
 
   /** @param hash as {@link List#hashCode} defines it */

@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 /** An immutable object whose values are immutable too. */
 @SuppressWarnings("unchecked") // ObjectNode narrows the generic result of deepCopy
 final class FrozenObject extends ObjectNode {
-  private static final long serialVersionUID = 1;
-
   private final int hash;
 
   /** @param hash as {@link java.util.Map#hashCode} defines it */

@@ -2,8 +2,6 @@ package dev.keelson.orchestrator.scheduler.profile;
 
 /** The configuration is invalid; the message names the field and the reason. */
 public final class BadConfiguration extends RuntimeException {
-  private static final long serialVersionUID = 1;
-
   BadConfiguration(String field, String problem) {
     super(field + ": " + problem);
   }

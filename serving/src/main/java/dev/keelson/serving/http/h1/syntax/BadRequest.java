@@ -2,8 +2,6 @@ package dev.keelson.serving.http.h1.syntax;
 
 /** The bytes are not a valid or acceptable request. Whatever follows them cannot be parsed. */
 public final class BadRequest extends Exception {
-  private static final long serialVersionUID = 1L;
-
   private final int status;
 
   /** {@code text} is for the client, after the status. */

@@ -2,8 +2,6 @@ package dev.keelson.orchestrator.scheduler.plugin.device;
 
 /** A pod's claims cannot be allocated, for a reason other than a lack of devices. */
 final class Unallocatable extends RuntimeException {
-  private static final long serialVersionUID = 1;
-
   private final String reason;
 
   Unallocatable(String reason) {
