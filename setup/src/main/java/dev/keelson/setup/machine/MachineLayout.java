@@ -49,11 +49,6 @@ public record MachineLayout(Path root) {
     return agentData().resolve("pki");
   }
 
-  /** Archives that the agent imports at its start. */
-  public Path images() {
-    return agentData().resolve("images");
-  }
-
   /** The file of {@link MachineLock}. */
   public Path lock() {
     return root.resolve("run/keelson-setup.lock");

@@ -66,11 +66,6 @@ public final class Membership {
     return Stream.concat(given.stream(), known.learned().urls().stream()).distinct().toList();
   }
 
-  /** Whether the node has valid credentials. */
-  public boolean isMember() throws IOException {
-    return problem().isEmpty();
-  }
-
   /** Restores damaged kubeconfigs from an intact one. Returns the cause if none has the credentials any more. */
   Optional<String> repair() throws IOException {
     var usable = new ArrayList<Kubeconfig>();

@@ -63,11 +63,11 @@ final class MembershipTest {
 
   @Test
   void papers_are_renewed_while_they_are_good() throws IOException {
-    assertTrue(membership().isMember());
+    assertTrue(membership().problem().isEmpty());
     var due = membership().renewalDue();
     assertTrue(due.isAfter(BEGIN.plus(Duration.ofDays(79))) && due.isBefore(BEGIN.plus(Duration.ofDays(81))), "" + due);
     now = BEGIN.plus(Duration.ofDays(101));
-    assertFalse(membership().isMember());
+    assertFalse(membership().problem().isEmpty());
   }
 
   @Test
@@ -102,7 +102,7 @@ final class MembershipTest {
   @Test
   void what_cannot_be_read_says_what_to_do() throws IOException {
     Files.writeString(directory.resolve("server-0.kubeconfig"), "nothing");
-    var message = assertThrows(IOException.class, () -> membership().isMember()).getMessage();
+    var message = assertThrows(IOException.class, () -> membership().problem()).getMessage();
     assertTrue(String.valueOf(message).contains("join again"), message);
   }
 

@@ -130,12 +130,10 @@ public final class LocalKv {
     return compareAndSwap(key, expectedRevision, new Operation.Put(put), key.length + value.length, attached);
   }
 
-  /** Deletes, if the key's newest version is that of {@code expectedRevision}. */
-  public CompletableFuture<LocalSwap> delete(byte[] key, long expectedRevision) {
-    return delete(key, expectedRevision, List.of());
-  }
-
-  /** Also puts {@code attached} in the same revision. The caller must check {@link #hasSpareQuota} first. */
+  /**
+   * Deletes, if the key's newest version is that of {@code expectedRevision}, and puts {@code attached} in the same
+   * revision. The caller must check {@link #hasSpareQuota} before it attaches anything.
+   */
   public CompletableFuture<LocalSwap> delete(
       byte[] key, long expectedRevision, List<Map.Entry<byte[], byte[]>> attached) {
     var delete = new Command.DeleteRange(KeyRange.single(Bytes.wrap(key)), false);

@@ -26,12 +26,11 @@ public final class StructuralDefaults {
     this.dropsNulls = dropsNulls;
   }
 
-  /** Changes the value in place. Returns false if it has stopped because the defaults exceed {@link #BYTES_MAX}. */
-  public static boolean apply(JsonNode value, JSONSchemaProps schema) {
-    return apply(value, schema, true);
-  }
-
-  /** @param dropsNulls whether a null that is neither allowed nor has a default is removed, or left to validation */
+  /**
+   * Changes the value in place. Returns false if it has stopped because the defaults exceed {@link #BYTES_MAX}.
+   *
+   * @param dropsNulls whether a null that is neither allowed nor has a default is removed, or left to validation
+   */
   static boolean apply(JsonNode value, JSONSchemaProps schema, boolean dropsNulls) {
     var defaults = new StructuralDefaults(dropsNulls);
     defaults.visit(value, schema);

@@ -48,10 +48,6 @@ public record Resources(long milliCpu, long memoryBytes, long ephemeralBytes, So
     };
   }
 
-  public boolean isZero() {
-    return milliCpu == 0 && memoryBytes == 0 && ephemeralBytes == 0 && extended.isEmpty();
-  }
-
   public Resources plus(Resources other) {
     return new Resources(milliCpu + other.milliCpu, memoryBytes + other.memoryBytes,
         ephemeralBytes + other.ephemeralBytes, merged(other, 1));
