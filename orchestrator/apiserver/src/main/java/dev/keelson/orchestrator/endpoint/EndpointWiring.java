@@ -10,7 +10,7 @@ import dev.keelson.orchestrator.endpoint.proxy.NodeDestinations;
 import dev.keelson.orchestrator.endpoint.proxy.NodeEndpoints;
 import dev.keelson.orchestrator.endpoint.proxy.ProxyEndpoints;
 import dev.keelson.orchestrator.endpoint.write.ApplyPatches;
-import dev.keelson.orchestrator.endpoint.write.CodecBodies;
+import dev.keelson.orchestrator.endpoint.write.BodyReader;
 import dev.keelson.orchestrator.endpoint.write.CreatePermission;
 import dev.keelson.orchestrator.endpoint.write.Patches;
 import dev.keelson.orchestrator.relay.Relay;
@@ -116,7 +116,7 @@ public final class EndpointWiring {
   /** Creates all endpoints. {@code components} are those that {@code componentstatuses} lists. */
   public Endpoints endpoints(Endpoints.Catalog catalog, List<Component> components) {
     var endpoints = new HashMap<String, Map<String, Endpoint>>();
-    var bodies = new CodecBodies(codec);
+    var bodies = new BodyReader(codec);
     var get = new GetEndpoint(presenter);
     var createPermission = new CreatePermission(services.access());
     var put = new UpdateEndpoint(bodies, kinds, update, presenter, createPermission);

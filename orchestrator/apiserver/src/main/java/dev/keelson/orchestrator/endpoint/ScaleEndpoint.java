@@ -11,7 +11,6 @@ import dev.keelson.orchestrator.codec.Target;
 import dev.keelson.orchestrator.custom.ScalePaths;
 import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.endpoint.write.BodyReader;
-import dev.keelson.orchestrator.endpoint.write.CodecBodies;
 import dev.keelson.orchestrator.endpoint.write.PatchType;
 import dev.keelson.orchestrator.endpoint.write.Patches;
 import dev.keelson.orchestrator.endpoint.write.WriteRequests;
@@ -50,7 +49,7 @@ final class ScaleEndpoint {
 
   /** @param update skips admission, which has already checked the scale */
   ScaleEndpoint(Codec codec, StructShape shape, Update update, SubresourceAdmission admission, InstantSource clock) {
-    this.bodies = new CodecBodies(codec);
+    this.bodies = new BodyReader(codec);
     this.codec = codec;
     this.target = new Target("autoscaling/v1", "Scale", shape);
     this.update = update;

@@ -22,7 +22,7 @@ import dev.keelson.serving.http.HttpCall;
 import java.util.Optional;
 
 /** Authenticates and authorizes requests, on the request's thread. */
-final class AccessGate implements Gate {
+final class AccessGate {
   /** Bound while the objects that tokens depend on must be read from the store. */
   static final ScopedValue<Boolean> UNCACHED = ScopedValue.newInstance();
 
@@ -43,8 +43,12 @@ final class AccessGate implements Gate {
     this.caches = caches;
   }
 
-  @Override
-  public User authenticate(HttpCall call, RequestInfo info) {
+  /**
+   * Returns the user, after impersonation.
+   *
+   * @throws dev.keelson.orchestrator.status.Refusal 401, or 403 if impersonation is not allowed
+   */
+  User authenticate(HttpCall call, RequestInfo info) {
     var actor = console.isPresent() ? console.get().authenticate(call, info) : authentication.authenticate(call);
     AuditContext.current().authenticated(actor);
     return Impersonation.of(call).map(wanted -> impersonate(attributes(actor, call, info), info, wanted)).orElse(actor);
@@ -65,13 +69,18 @@ final class AccessGate implements Gate {
     return Attributes.of(user, info, Query.of(call).text("fieldSelector"));
   }
 
-  @Override
-  public boolean isCurrent() {
+  /** Whether the caches that {@link #authenticate} reads are known to be recent. */
+  boolean isCurrent() {
     return caches.areCurrent();
   }
 
-  @Override
-  public void catchUp(ApiCall call, boolean wasCurrent) {
+  /**
+   * Blocks a request that needs the store until the RBAC caches are current enough for {@link #authorize}.
+   *
+   * @param wasCurrent {@link #isCurrent} before the request was authenticated
+   * @throws dev.keelson.orchestrator.status.Refusal the store's error, or as the other methods do
+   */
+  void catchUp(ApiCall call, boolean wasCurrent) {
     if (call.http() instanceof LocalCall || !caches.needsCurrentCaches(call)) {
       return;
     }
@@ -93,8 +102,12 @@ final class AccessGate implements Gate {
     }
   }
 
-  @Override
-  public void authorize(User user, HttpCall call, RequestInfo info) {
+  /**
+   * Checks that the user may make this request.
+   *
+   * @throws dev.keelson.orchestrator.status.Refusal 403
+   */
+  void authorize(User user, HttpCall call, RequestInfo info) {
     if (console.isPresent() && ConsoleLogin.isLoginPath(info.path())) {
       AuditContext.current().authorized(true, "logging in to the console needs no permission");
       return;

@@ -156,7 +156,7 @@ final class AccessWiring implements AutoCloseable {
         console, store, authentication(), singleSignOn::codeFlow, new ConsoleUrls(lookup), clock, random));
   }
 
-  Gate gate(ObjectStore store, ProgramRoutes routes, Optional<ConsoleLogin> console) {
+  AccessGate gate(ObjectStore store, ProgramRoutes routes, Optional<ConsoleLogin> console) {
     return new AccessGate(authentication(), console, new Access(authorizer), routes, catalog.registry().release(),
         new AccessCaches(store, catalog, roleFollowers, clock));
   }

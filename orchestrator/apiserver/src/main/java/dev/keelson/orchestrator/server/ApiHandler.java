@@ -25,7 +25,7 @@ final class ApiHandler implements HttpHandler {
   private static final Logger LOG = LoggerFactory.getLogger(ApiHandler.class);
   private static final User NOBODY = new User("", "", List.of(), Map.of());
 
-  private final Gate gate;
+  private final AccessGate gate;
   private final Router router;
   private final Traffic traffic;
   private final FlowControl flows;
@@ -36,7 +36,7 @@ final class ApiHandler implements HttpHandler {
 
   /** {@code threads} must run each task on a thread that may block. */
   ApiHandler(
-      Gate gate, Router router, Traffic traffic, FlowControl flows, Executor threads, InstantSource clock,
+      AccessGate gate, Router router, Traffic traffic, FlowControl flows, Executor threads, InstantSource clock,
       Auditor auditor) {
     this.gate = gate;
     this.router = router;
