@@ -1,7 +1,7 @@
 package dev.keelson.dist;
 
 import dev.keelson.api.etcd.config.ConfigException;
-import dev.keelson.api.etcd.config.FlagNames;
+import dev.keelson.api.etcd.config.MemberFlag;
 import dev.keelson.base.Spelling;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,7 +47,7 @@ final class UsageErrors {
     var undefined = UNDEFINED.matcher(text);
     if (undefined.matches()) {
       var flags = new ArrayList<>(flags(command));
-      FlagNames.all().forEach(name -> flags.add("--" + name));
+      MemberFlag.all().forEach(flag -> flags.add("--" + flag.name()));
       text += suggestion(undefined.group(1), flags);
     }
     return print(command, text);

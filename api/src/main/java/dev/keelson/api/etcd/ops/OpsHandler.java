@@ -30,8 +30,7 @@ final class OpsHandler implements HttpHandler {
       Map<String, HttpHandler> apis, BrowserRules web) {
     var endpoints = monitoring(checks, health, registry);
     endpoints.put("/version", TextResponses.getOnly(call -> version(call, version.versionJson())));
-    endpoints.put("/debug/vars",
-        new DebugVars(backend.replica(), backend.headers().memberId(), FileDescriptors::limit));
+    endpoints.put("/debug/vars", new DebugVars(backend.replica(), backend.headers().memberId()));
     return web.wrap(new CleanPathRedirect(new OpsHandler(endpoints, apis)));
   }
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -24,7 +25,8 @@ final class NodePorts {
   private final AllocationStore ledger;
   private final PortRange range;
   private final RandomGenerator random;
-  private final NodePortLock gate = new NodePortLock();
+  /** A fair lock that serializes this server's changes of the record, which would otherwise conflict. */
+  private final ReentrantLock lock = new ReentrantLock(true);
 
   NodePorts(AllocationStore ledger, PortRange range, RandomGenerator random) {
     this.ledger = ledger;
@@ -151,14 +153,17 @@ final class NodePorts {
   }
 
   private void change(Function<PortBitmap, PortBitmap> change) {
-    gate.exclusively(() -> {
+    lock.lock();
+    try {
       for (int attempt = 0; attempt < Limits.RECORD_ATTEMPTS_MAX; attempt++) {
         if (attempt(change)) {
           return;
         }
       }
       throw Refusals.unavailable("failed to update node port allocations: too many concurrent changes; try again");
-    });
+    } finally {
+      lock.unlock();
+    }
   }
 
   private boolean attempt(Function<PortBitmap, PortBitmap> change) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the discovery documents, rebuilt on the first request after the resources have changed. Thread-safe. */
@@ -62,6 +63,15 @@ public final class DiscoveryHandler {
 
   /** Returns the version of the aggregated document, if the client prefers that format. */
   private static Optional<String> aggregatedVersion(HttpCall call) {
-    return call.header("accept").flatMap(AggregateChoice::of);
+    return call.header("accept").flatMap(accept -> requestedVersion(accept.split(",", -1)[0]));
+  }
+
+  /** Returns {@code v2} or {@code v2beta1} if the media type is that of the aggregated document. */
+  private static Optional<String> requestedVersion(String mediaType) {
+    var parameters = Stream.of(mediaType.split(";", -1)).map(String::strip).toList();
+    if (!parameters.contains("g=apidiscovery.k8s.io") || !parameters.contains("as=APIGroupDiscoveryList")) {
+      return Optional.empty();
+    }
+    return Stream.of("v2", "v2beta1").filter(version -> parameters.contains("v=" + version)).findFirst();
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.codec.error.Unreadable;
 import dev.keelson.orchestrator.schema.Schema;
 import dev.keelson.orchestrator.schema.StructShape;
+import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.value.Trees;
 
 /**
@@ -23,7 +24,7 @@ public final class Codec {
     try {
       var object = switch (format) {
         case JSON -> JsonBodies.object(body, target.shape(), findings);
-        case YAML -> YamlBodies.object(body, target.shape(), findings);
+        case YAML -> yamlObject(body, target.shape(), findings);
         case PROTOBUF -> ProtoBodies.object(body, target.shape());
       };
       return kindCheck.confirm(object, target, findings, body);
@@ -59,8 +60,23 @@ public final class Codec {
   public static Document parse(byte[] body, Format format) {
     return switch (format) {
       case JSON -> JsonBodies.document(body);
-      case YAML -> YamlBodies.document(body);
+      case YAML -> yamlDocument(body);
       case PROTOBUF -> throw new IllegalArgumentException("protobuf cannot be parsed without a kind");
     };
+  }
+
+  /** Kubernetes converts YAML to JSON first (sigs.k8s.io/yaml). */
+  private static ObjectNode yamlObject(byte[] body, StructShape shape, Findings findings) {
+    var document = YamlReader.read(body);
+    document.problems().forEach(findings::add);
+    return JsonBodies.object(document.root(), shape, findings);
+  }
+
+  private static Document yamlDocument(byte[] body) {
+    try {
+      return YamlReader.read(body);
+    } catch (Unreadable unreadable) {
+      throw Refusals.badRequest(unreadable.text());
+    }
   }
 }
