@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.scheduler.plugin;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** A change in the cluster that may make a pod schedulable. */
 public sealed interface Change {
@@ -31,4 +32,14 @@ public sealed interface Change {
   record DevicesChanged(Optional<String> onlyClaim) implements Change {}
 
   record PodItselfChanged() implements Change {}
+
+  /** Whether this change may help a pod that a filter has rejected, if the filter looks only at the node itself. */
+  default boolean mayHelpNodeFilter(Predicate<NodeFacts> admits) {
+    return switch (this) {
+      case NodeAdded(var node) -> admits.test(node);
+      case NodeChanged(var before, var after) -> !admits.test(before) && admits.test(after);
+      case PodItselfChanged _ -> true;
+      case NodeRemoved _, PodPlaced _, PodChanged _, PodGone _, VolumesChanged _, DevicesChanged _ -> false;
+    };
+  }
 }

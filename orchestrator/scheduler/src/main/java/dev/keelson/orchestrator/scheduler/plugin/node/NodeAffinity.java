@@ -74,15 +74,7 @@ public final class NodeAffinity implements Filter, Score {
 
   @Override
   public boolean mayHelp(PodInfo pod, Change change) {
-    var constraints = pod.constraints().nodes();
-    return switch (change) {
-      case Change.NodeAdded(var node) -> objection(constraints, node).isEmpty();
-      case Change.NodeChanged(var before, var after) ->
-          objection(constraints, before).isPresent() && objection(constraints, after).isEmpty();
-      case Change.PodItselfChanged _ -> true;
-      case Change.NodeRemoved _, Change.PodPlaced _, Change.PodChanged _, Change.PodGone _,
-          Change.VolumesChanged _, Change.DevicesChanged _ -> false;
-    };
+    return change.mayHelpNodeFilter(node -> objection(pod.constraints().nodes(), node).isEmpty());
   }
 
   /** Scores each node by the total weight of the preferred terms that it matches. */

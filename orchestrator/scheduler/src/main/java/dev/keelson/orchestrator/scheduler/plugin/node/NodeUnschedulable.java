@@ -31,12 +31,6 @@ public final class NodeUnschedulable implements Filter {
 
   @Override
   public boolean mayHelp(PodInfo pod, Change change) {
-    return switch (change) {
-      case Change.NodeAdded(var node) -> !node.unschedulable();
-      case Change.NodeChanged(var before, var after) -> before.unschedulable() && !after.unschedulable();
-      case Change.PodItselfChanged _ -> true;
-      case Change.NodeRemoved _, Change.PodPlaced _, Change.PodChanged _, Change.PodGone _,
-          Change.VolumesChanged _, Change.DevicesChanged _ -> false;
-    };
+    return change.mayHelpNodeFilter(node -> !node.unschedulable());
   }
 }

@@ -38,14 +38,7 @@ public final class TaintToleration implements Filter, Score {
 
   @Override
   public boolean mayHelp(PodInfo pod, Change change) {
-    return switch (change) {
-      case Change.NodeAdded(var node) -> objection(pod, node).isEmpty();
-      case Change.NodeChanged(var before, var after) ->
-          objection(pod, before).isPresent() && objection(pod, after).isEmpty();
-      case Change.PodItselfChanged _ -> true;
-      case Change.NodeRemoved _, Change.PodPlaced _, Change.PodChanged _, Change.PodGone _,
-          Change.VolumesChanged _, Change.DevicesChanged _ -> false;
-    };
+    return change.mayHelpNodeFilter(node -> objection(pod, node).isEmpty());
   }
 
   /** Prefers the nodes with the fewest untolerated PreferNoSchedule taints. */
