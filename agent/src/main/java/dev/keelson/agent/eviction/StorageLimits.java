@@ -16,15 +16,8 @@ final class StorageLimits {
 
   /** Whether the pod has any storage limit, so that its files must be counted. */
   static boolean applyTo(Pod pod) {
-    if (PodAmounts.limits(pod.spec()).isPositive(STORAGE)) {
-      return true;
-    }
-    for (var volume : pod.spec().volumes()) {
-      if (volume.emptyDir().sizeLimit().orElse(Quantity.ZERO).amount().signum() > 0) {
-        return true;
-      }
-    }
-    return false;
+    return PodAmounts.limits(pod.spec()).isPositive(STORAGE) || pod.spec().volumes().stream()
+        .anyMatch(volume -> volume.emptyDir().sizeLimit().orElse(Quantity.ZERO).amount().signum() > 0);
   }
 
   /** Returns kubelet's eviction message; empty if the pod is within its limits. */

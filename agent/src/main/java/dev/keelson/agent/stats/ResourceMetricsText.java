@@ -3,6 +3,7 @@ package dev.keelson.agent.stats;
 import dev.keelson.agent.cgroup.Usage;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 
 /** Writes {@code /metrics/resource}, which autoscalers and {@code kubectl top} use. */
 final class ResourceMetricsText {
@@ -50,15 +51,11 @@ final class ResourceMetricsText {
     return page.toString();
   }
 
-  private interface Metric {
-    double of(ContainerSample container);
-  }
-
-  private void containers(String name, String type, String help, Metric metric) {
+  private void containers(String name, String type, String help, ToDoubleFunction<ContainerSample> metric) {
     page.family(name, type, help);
     for (var pod : pods) {
       pod.containers().stream().filter(container -> !container.isSandbox()).forEach(container -> page.sample(
-          metric.of(container),
+          metric.applyAsDouble(container),
           List.of("container", container.name(), "namespace", pod.namespace(), "pod", pod.name())));
     }
   }

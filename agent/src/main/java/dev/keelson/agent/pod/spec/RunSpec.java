@@ -42,14 +42,8 @@ public record RunSpec(
 
   /** Whether a container has a rule with the action RestartAllContainers. */
   public boolean mayRestartAll() {
-    for (var container : containers) {
-      for (var rule : container.definition().restartPolicyRules()) {
-        if (RestartAction.of(rule) == RestartAction.RESTART_ALL_CONTAINERS) {
-          return true;
-        }
-      }
-    }
-    return false;
+    return containers.stream().flatMap(container -> container.definition().restartPolicyRules().stream())
+        .anyMatch(rule -> RestartAction.of(rule) == RestartAction.RESTART_ALL_CONTAINERS);
   }
 
   private static Duration grace(Pod pod) {

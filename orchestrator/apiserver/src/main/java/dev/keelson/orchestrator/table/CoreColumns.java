@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.types.core.v1.ComponentStatus;
 import dev.keelson.orchestrator.types.core.v1.ConfigMap;
 import dev.keelson.orchestrator.types.core.v1.Namespace;
 import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.NodeAddress;
 import dev.keelson.orchestrator.types.core.v1.ResourceQuota;
 import dev.keelson.orchestrator.types.core.v1.Secret;
 import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
@@ -99,12 +100,8 @@ public final class CoreColumns {
   }
 
   private static String nodeAddress(Node node, String type) {
-    for (var address : node.status().addresses()) {
-      if (address.type().equals(type)) {
-        return address.address();
-      }
-    }
-    return Cells.NONE;
+    return node.status().addresses().stream().filter(address -> address.type().equals(type))
+        .map(NodeAddress::address).findFirst().orElse(Cells.NONE);
   }
 
   private static boolean healthy(ComponentStatus component) {

@@ -13,8 +13,8 @@ import dev.keelson.orchestrator.value.HumanDuration;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The columns of objects that create pods. */
 public final class WorkloadColumns {
@@ -80,12 +80,8 @@ public final class WorkloadColumns {
   private WorkloadColumns() {}
 
   private static String jobStatus(Job job) {
-    for (var type : List.of("Complete", "Failed", "Suspended", "FailureTarget", "SuccessCriteriaMet")) {
-      if (job.status().isTrue(type)) {
-        return type;
-      }
-    }
-    return job.isDeleting() ? "Terminating" : "Running";
+    return Stream.of("Complete", "Failed", "Suspended", "FailureTarget", "SuccessCriteriaMet")
+        .filter(job.status()::isTrue).findFirst().orElse(job.isDeleting() ? "Terminating" : "Running");
   }
 
   private static String completions(Job job) {

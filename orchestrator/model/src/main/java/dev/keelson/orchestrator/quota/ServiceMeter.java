@@ -49,11 +49,7 @@ final class ServiceMeter implements Meter {
     if (spec.allocateLoadBalancerNodePorts().orElse(true)) {
       return spec.ports().size();
     }
-    int given = 0;
-    for (var port : spec.ports()) {
-      given += port.nodePort() != 0 ? 1 : 0;
-    }
-    return given;
+    return (int) spec.ports().stream().filter(port -> port.nodePort() != 0).count();
   }
 
   private static Quantity count(int number) {

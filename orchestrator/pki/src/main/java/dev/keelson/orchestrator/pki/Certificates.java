@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Encodes, decodes and inspects X.509 certificates. */
 public final class Certificates {
@@ -58,11 +59,8 @@ public final class Certificates {
   }
 
   public static String pem(Collection<X509Certificate> certificates) {
-    var text = new StringBuilder();
-    for (var certificate : certificates) {
-      text.append(Pem.block(Pem.CERTIFICATE, der(certificate)));
-    }
-    return text.toString();
+    return certificates.stream().map(certificate -> Pem.block(Pem.CERTIFICATE, der(certificate)))
+        .collect(Collectors.joining());
   }
 
   static byte[] der(X509Certificate certificate) {

@@ -8,6 +8,7 @@ import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -103,15 +104,9 @@ public record SigningRequest(
   }
 
   private static List<String> texts(X500Name subject, ASN1ObjectIdentifier type) {
-    var texts = new ArrayList<String>();
-    for (var part : subject.getRDNs(type)) {
-      for (var attribute : part.getTypesAndValues()) {
-        if (attribute.getType().equals(type)) {
-          texts.add(IETFUtils.valueToString(attribute.getValue()));
-        }
-      }
-    }
-    return texts;
+    return Stream.of(subject.getRDNs(type)).flatMap(part -> Stream.of(part.getTypesAndValues()))
+        .filter(attribute -> attribute.getType().equals(type))
+        .map(attribute -> IETFUtils.valueToString(attribute.getValue())).toList();
   }
 
   private static String last(List<String> texts) {

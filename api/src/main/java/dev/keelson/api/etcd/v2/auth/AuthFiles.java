@@ -7,6 +7,7 @@ import dev.keelson.store.v2.TreeCommand;
 import dev.keelson.store.v2.TreePath;
 import dev.keelson.store.v2.TreeRefusal;
 import dev.keelson.store.v2.TreeReply;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Writes the files of users and roles. Futures fail as those of {@link TreeService} do. */
@@ -72,10 +73,8 @@ final class AuthFiles {
 
   private static boolean wasApplied(TreeReply reply, TreeRefusal.Code... expected) {
     if (reply instanceof TreeReply.Refused(var refusal)) {
-      for (var code : expected) {
-        if (refusal.code() == code) {
-          return false;
-        }
+      if (List.of(expected).contains(refusal.code())) {
+        return false;
       }
       throw new IllegalStateException("the v2 store rejected a user or role record: " + refusal);
     }

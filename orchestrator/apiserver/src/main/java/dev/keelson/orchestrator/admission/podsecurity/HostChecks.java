@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.admission.podsecurity;
 
 import dev.keelson.orchestrator.types.core.v1.Container;
+import dev.keelson.orchestrator.types.core.v1.Volume;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,12 +26,7 @@ final class HostChecks {
   }
 
   static Optional<Finding> paths(PodView pod) {
-    var volumes = new ArrayList<String>();
-    for (var volume : pod.spec().volumes()) {
-      if (volume.hasHostPath()) {
-        volumes.add(volume.name());
-      }
-    }
+    var volumes = pod.spec().volumes().stream().filter(Volume::hasHostPath).map(Volume::name).toList();
     return volumes.isEmpty()
         ? Finding.NONE
         : Finding.of("hostPath volumes", Wording.pluralize("volume", volumes) + " " + Wording.quoted(volumes));

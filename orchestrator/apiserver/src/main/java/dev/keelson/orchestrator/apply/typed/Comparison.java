@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Compares two objects field by field (structured-merge-diff's Compare). A list or map that was added or removed counts
@@ -152,15 +153,8 @@ public final class Comparison {
   }
 
   private static boolean same(List<JsonNode> old, List<JsonNode> updated) {
-    if (old.size() != updated.size()) {
-      return false;
-    }
-    for (var i = 0; i < old.size(); i++) {
-      if (!Trees.same(old.get(i), updated.get(i))) {
-        return false;
-      }
-    }
-    return true;
+    return old.size() == updated.size()
+        && IntStream.range(0, old.size()).allMatch(i -> Trees.same(old.get(i), updated.get(i)));
   }
 
   private static JsonNode first(List<JsonNode> items) {

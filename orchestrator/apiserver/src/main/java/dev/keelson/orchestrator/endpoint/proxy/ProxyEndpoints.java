@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.relay.Destination;
 import dev.keelson.orchestrator.relay.Relay;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.types.core.v1.ContainerPort;
 import dev.keelson.orchestrator.types.core.v1.EndpointAddress;
 import dev.keelson.orchestrator.types.core.v1.Endpoints;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -42,12 +43,8 @@ public final class ProxyEndpoints {
   }
 
   private static int firstPort(PodSpec spec) {
-    for (var container : spec.containers()) {
-      if (!container.ports().isEmpty()) {
-        return container.ports().getFirst().containerPort();
-      }
-    }
-    return HTTP_PORT;
+    return spec.containers().stream().flatMap(container -> container.ports().stream())
+        .mapToInt(ContainerPort::containerPort).findFirst().orElse(HTTP_PORT);
   }
 
   private static int portNumber(String port, PodSpec spec) {

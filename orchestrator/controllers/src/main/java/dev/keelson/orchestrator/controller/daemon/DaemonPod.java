@@ -30,14 +30,9 @@ record DaemonPod(Pod object) {
   private String targetNode() {
     var terms = object.spec().affinity().nodeAffinity()
         .requiredDuringSchedulingIgnoredDuringExecution().nodeSelectorTerms();
-    for (var term : terms) {
-      for (var field : term.matchFields()) {
-        if (field.key().equals("metadata.name") && field.values().size() == 1) {
-          return field.values().getFirst();
-        }
-      }
-    }
-    return "";
+    return terms.stream().flatMap(term -> term.matchFields().stream())
+        .filter(field -> field.key().equals("metadata.name") && field.values().size() == 1)
+        .map(field -> field.values().getFirst()).findFirst().orElse("");
   }
 
   boolean isScheduled() {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Decides what one reconciliation does with a Deployment's ReplicaSets. */
 final class RolloutPlan {
@@ -39,7 +40,7 @@ final class RolloutPlan {
     if (onlyScales(rollout)) {
       sizes.putAll(new Scaling(rollout).sizes());
       var steps = writes();
-      return rollout.isPaused() ? concat(steps, Cleanup.steps(rollout)) : steps;
+      return rollout.isPaused() ? Stream.concat(steps.stream(), Cleanup.steps(rollout).stream()).toList() : steps;
     }
     return rollout.recreates() ? recreate() : roll();
   }
@@ -105,11 +106,5 @@ final class RolloutPlan {
       }
     });
     return steps;
-  }
-
-  private static List<Step> concat(List<Step> first, List<Step> second) {
-    var all = new ArrayList<>(first);
-    all.addAll(second);
-    return all;
   }
 }

@@ -93,11 +93,7 @@ record JobPod(Pod object) {
   }
 
   private static int restarts(List<ContainerStatus> containers) {
-    int sum = 0;
-    for (var container : containers) {
-      sum += container.restartCount();
-    }
-    return sum;
+    return containers.stream().mapToInt(ContainerStatus::restartCount).sum();
   }
 
   /** Returns when the last container exited, or the best approximation in the pod's status or metadata. */

@@ -45,11 +45,7 @@ final class Retention {
 
   /** Whether the claim is deleted with an earlier pod of that name: the new pod waits for a new claim. */
   static boolean isStale(PersistentVolumeClaim claim, String podName) {
-    for (var reference : claim.metadata().ownerReferences()) {
-      if (reference.kind().equals("Pod") && reference.name().equals(podName)) {
-        return true;
-      }
-    }
-    return claim.isDeleting();
+    return claim.isDeleting() || claim.metadata().ownerReferences().stream()
+        .anyMatch(reference -> reference.kind().equals("Pod") && reference.name().equals(podName));
   }
 }
