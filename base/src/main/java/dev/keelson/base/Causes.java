@@ -156,11 +156,13 @@ public final class Causes {
         : Optional.empty();
   }
 
-  private static boolean has(Throwable failure, Class<? extends Throwable> type) {
+  /** Whether the failure or one of its causes has this type. */
+  public static boolean has(Throwable failure, Class<? extends Throwable> type) {
     return find(failure, type).isPresent();
   }
 
-  private static <T extends Throwable> Optional<T> find(Throwable failure, Class<T> type) {
+  /** Returns the failure itself, or the first of its causes, that has this type. */
+  public static <T extends Throwable> Optional<T> find(Throwable failure, Class<T> type) {
     return chain(failure).filter(type::isInstance).map(type::cast).findFirst();
   }
 

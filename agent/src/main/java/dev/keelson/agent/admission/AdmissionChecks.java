@@ -2,6 +2,7 @@ package dev.keelson.agent.admission;
 
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.orchestrator.pod.QosClass;
+import dev.keelson.orchestrator.selector.NodeSelector;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.TaintEffect;
@@ -76,7 +77,7 @@ public final class AdmissionChecks {
   }
 
   private static Optional<Refusal> checkAffinity(Node node, Pod pod) {
-    return NodeMatch.matches(node, pod) ? Optional.empty()
+    return NodeSelector.matchesPod(pod.spec(), node) ? Optional.empty()
         : predicateFailed("NodeAffinity", "node(s) didn't match Pod's node affinity/selector");
   }
 

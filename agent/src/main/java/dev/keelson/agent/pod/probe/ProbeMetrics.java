@@ -30,7 +30,7 @@ final class ProbeMetrics {
     var took = durations.of(namespace, name, container, kind.title());
     return () -> {
       var began = clock.instant();
-      var result = execute(handler);
+      var result = handler.executeSafely();
       took.add(Duration.between(began, clock.instant()));
       counts.get(switch (result.verdict()) {
         case SUCCESS, WARNING -> 0;
@@ -39,14 +39,6 @@ final class ProbeMetrics {
       }).increment();
       return result;
     };
-  }
-
-  private static ProbeResult execute(ProbeHandler handler) throws InterruptedException {
-    try {
-      return handler.execute();
-    } catch (RuntimeException broken) {
-      return new ProbeResult(ProbeResult.Verdict.UNKNOWN, broken.toString());
-    }
   }
 
   void forget(Pod pod) {

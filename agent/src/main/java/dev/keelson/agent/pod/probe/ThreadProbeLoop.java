@@ -1,6 +1,5 @@
 package dev.keelson.agent.pod.probe;
 
-import dev.keelson.agent.pod.probe.ProbeResult.Verdict;
 import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Threads;
 import dev.keelson.base.worker.Worker;
@@ -39,22 +38,13 @@ final class ThreadProbeLoop implements ProbeLoop {
   public Pending execute(ProbeHandler handler, Consumer<ProbeResult> onResult) {
     var thread = Threads.start("probe", () -> {
       try {
-        var result = runProbe(handler);
+        var result = handler.executeSafely();
         post(() -> onResult.accept(result));
       } catch (InterruptedException cancelled) {
         Thread.currentThread().interrupt();
       }
     });
     return thread::interrupt;
-  }
-
-  /** An exception must not end the probing: an event reports it, and the probe runs again. */
-  private static ProbeResult runProbe(ProbeHandler handler) throws InterruptedException {
-    try {
-      return handler.execute();
-    } catch (RuntimeException broken) {
-      return new ProbeResult(Verdict.UNKNOWN, broken.toString());
-    }
   }
 
   /** Does not wait for running probes, whose results are ignored. */

@@ -1,16 +1,15 @@
 package dev.keelson.agent.program.crictl;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.fasterxml.jackson.dataformat.yaml.util.StringQuotingChecker;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.codec.encode.JsonText;
+import dev.keelson.orchestrator.value.Trees;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,7 +28,7 @@ final class Documents {
     var factory = YAMLFactory.builder().stringQuotingChecker(new Quoting())
         .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER).disable(YAMLGenerator.Feature.SPLIT_LINES)
         .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES).build();
-    out.writeBytes(new YAMLMapper(factory).writeValueAsBytes(sorted(document)));
+    out.writeBytes(new YAMLMapper(factory).writeValueAsBytes(Trees.sorted(document)));
     out.println();
   }
 
@@ -46,20 +45,6 @@ final class Documents {
       }
       return Matcher.quoteReplacement(value.asText());
     }));
-  }
-
-  /** Sorts the keys of all objects, as Go writes maps. */
-  static JsonNode sorted(JsonNode node) {
-    if (node.isArray()) {
-      return JsonNodeFactory.instance.arrayNode().addAll(node.valueStream().map(Documents::sorted).toList());
-    }
-    if (!node.isObject()) {
-      return node;
-    }
-    var object = JsonNodeFactory.instance.objectNode();
-    node.propertyStream().sorted(Map.Entry.comparingByKey())
-        .forEach(member -> object.set(member.getKey(), sorted(member.getValue())));
-    return object;
   }
 
   /** Without quotes, a reader would take IDs such as 12e4, and timestamps, for numbers and times. */

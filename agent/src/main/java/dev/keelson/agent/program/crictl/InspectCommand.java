@@ -9,6 +9,7 @@ import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.CriJson;
 import dev.keelson.base.GoTime;
 import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.value.Trees;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,7 @@ public abstract class InspectCommand extends RuntimeCommand {
       document.set(entry.getKey(),
           text.startsWith("{") ? mapper.readTree(text) : document.textNode(text.replaceAll("^\"|\"$", "")));
     }
-    return Documents.sorted(document);
+    return Trees.sorted(document);
   }
 
   private static String time(long nanosSince1970) {

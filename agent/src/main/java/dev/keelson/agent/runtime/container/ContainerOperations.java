@@ -213,14 +213,8 @@ public final class ContainerOperations {
               edits.applyTo(ContainerRequest.withBlockDevices(config, volumes.devices(pod, container))));
       return podDependencies.cri().containers()
           .create(sandbox.id(), withDevices, SandboxConfig.withCurrentPrivilege(sandbox.config(), pod));
-    } catch (ConfigFailure failed) {
-      throw new StartFailure("CreateContainerConfigError", failed.text());
-    } catch (AllocationFailure failed) {
-      throw new StartFailure("CreateContainerConfigError", failed.text());
-    } catch (DeviceFailure failed) {
-      throw new StartFailure("CreateContainerConfigError", failed.text());
-    } catch (VolumeFailure failed) {
-      throw new StartFailure("CreateContainerConfigError", failed.text());
+    } catch (ConfigFailure | AllocationFailure | DeviceFailure | VolumeFailure failed) {
+      throw new StartFailure("CreateContainerConfigError", String.valueOf(failed.getMessage()));
     } catch (CriFailure failed) {
       removeDuplicate(context, container.name());
       throw new StartFailure("CreateContainerError", failed.text());

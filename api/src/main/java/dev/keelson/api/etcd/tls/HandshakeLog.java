@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd.tls;
 
+import dev.keelson.base.Causes;
 import dev.keelson.base.time.Time;
 import dev.keelson.serving.http.tls.TlsFailure;
 import java.net.Inet6Address;
@@ -34,7 +35,7 @@ final class HandshakeLog {
 
   /** @param endpoint client or peer */
   void logRejected(String endpoint, @Nullable SocketAddress from, Throwable cause) {
-    Optional<RefusedCertificate> refused = find(RefusedCertificate.class, cause);
+    Optional<RefusedCertificate> refused = Causes.find(cause, RefusedCertificate.class);
     String host = from instanceof InetSocketAddress tcp ? host(tcp.getAddress()) : "@";
     error(cause).filter(error -> isNew(host + error + refused.map(known -> known.dnsNames))).ifPresent(error -> {
       LoggingEventBuilder line = LOG.atWarn()
@@ -59,17 +60,8 @@ final class HandshakeLog {
 
   /** Returns empty unless TLS has failed. Java refuses a certificate as "unknown" where Go calls it "bad". */
   private static Optional<String> error(Throwable cause) {
-    return find(SSLException.class, cause).map(TlsFailure::text)
+    return Causes.find(cause, SSLException.class).map(TlsFailure::text)
         .map(text -> text.replaceFirst("^(remote error: tls:) unknown certificate$", "$1 bad certificate"));
-  }
-
-  private static <T> Optional<T> find(Class<T> type, Throwable failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (type.isInstance(cause)) {
-        return Optional.of(type.cast(cause));
-      }
-    }
-    return Optional.empty();
   }
 
   private synchronized boolean isNew(String line) {

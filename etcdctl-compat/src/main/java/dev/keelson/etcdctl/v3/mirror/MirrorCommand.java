@@ -1,6 +1,5 @@
 package dev.keelson.etcdctl.v3.mirror;
 
-import com.google.protobuf.ByteString;
 import dev.keelson.base.worker.Threads;
 import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.command.Flag;
@@ -63,16 +62,12 @@ public final class MirrorCommand {
       destination.logIn(session.deadline());
       Threads.start("count", () -> count(session, copied));
       new Mirror(
-          session.client(), destination, new Prefixes(bytes(prefix), bytes(destinationPrefix)),
+          session.client(), destination, new Prefixes(Words.bytes(prefix), Words.bytes(destinationPrefix)),
           (int) arguments.number("max-txn-ops"), session.terminal().time(), copied)
           .run(arguments.number("rev"));
     } catch (RpcException broken) {
       throw Failure.error(ErrorText.of(broken.status()));
     }
-  }
-
-  private static ByteString bytes(String text) {
-    return Words.bytes(text);
   }
 
   private static void count(Session session, AtomicLong copied) {

@@ -59,10 +59,7 @@ public final class Endpoints {
     if (served.resource().isCustom()) {
       checkCustom(call, served);
     }
-    if (!sub.isEmpty() && !served.resource().has(sub)) {
-      throw Refusals.noSuchResource();
-    }
-    if (!isInScope(served.resource(), target)) {
+    if ((!sub.isEmpty() && !served.resource().has(sub)) || !isInScope(served.resource(), target)) {
       throw Refusals.noSuchResource();
     }
     checkScope(call.info().verb(), target);

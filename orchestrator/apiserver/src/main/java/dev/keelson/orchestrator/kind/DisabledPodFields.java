@@ -81,20 +81,20 @@ final class DisabledPodFields {
 
   private static final List<Gated<PodStatus>> STATUS_FIELDS = List.of(
       new Gated<>(IN_PLACE_POD_VERTICAL_SCALING, List::of, PodStatus.RESIZE_FIELD),
-      new Gated<>(IN_PLACE_POD_VERTICAL_SCALING, DisabledPodFields::statuses, ContainerStatus.RESOURCES_FIELD),
-      new Gated<>(IN_PLACE_POD_VERTICAL_SCALING, DisabledPodFields::statuses,
+      new Gated<>(IN_PLACE_POD_VERTICAL_SCALING, Containers::statuses, ContainerStatus.RESOURCES_FIELD),
+      new Gated<>(IN_PLACE_POD_VERTICAL_SCALING, Containers::statuses,
           ContainerStatus.ALLOCATED_RESOURCES_FIELD),
-      new Gated<>(SUPPLEMENTAL_GROUPS_POLICY, DisabledPodFields::statuses, ContainerStatus.USER_FIELD),
+      new Gated<>(SUPPLEMENTAL_GROUPS_POLICY, Containers::statuses, ContainerStatus.USER_FIELD),
       new Gated<>(POD_OBSERVED_GENERATION_TRACKING, List::of, PodStatus.OBSERVED_GENERATION_FIELD),
       new Gated<>(POD_OBSERVED_GENERATION_TRACKING, PodStatus::conditions, PodCondition.OBSERVED_GENERATION_FIELD),
       new Gated<>(DYNAMIC_RESOURCE_ALLOCATION, List::of, PodStatus.RESOURCE_CLAIM_STATUSES_FIELD),
       new Gated<>(IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING, List::of, PodStatus.RESOURCES_FIELD),
       new Gated<>(IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING, List::of, PodStatus.ALLOCATED_RESOURCES_FIELD),
-      new Gated<>(RESOURCE_HEALTH_STATUS, DisabledPodFields::statuses,
+      new Gated<>(RESOURCE_HEALTH_STATUS, Containers::statuses,
           ContainerStatus.ALLOCATED_RESOURCES_STATUS_FIELD),
       new Gated<>(DRA_EXTENDED_RESOURCE, List::of, PodStatus.EXTENDED_RESOURCE_CLAIM_STATUS_FIELD),
       new Gated<>(ALPHA, List::of, PodStatus.NODE_ALLOCATABLE_RESOURCE_CLAIM_STATUSES_FIELD),
-      new Gated<>(ALPHA, status -> flatten(statuses(status), ContainerStatus::volumeMounts),
+      new Gated<>(ALPHA, status -> flatten(Containers.statuses(status), ContainerStatus::volumeMounts),
           VolumeMountStatus.VOLUME_STATUS_FIELD));
 
   private DisabledPodFields() {}
@@ -166,13 +166,6 @@ final class DisabledPodFields {
 
   private static List<VolumeProjection> projections(PodSpec spec) {
     return flatten(spec.volumes(), volume -> volume.projected().sources());
-  }
-
-  private static List<ContainerStatus> statuses(PodStatus status) {
-    var all = new ArrayList<>(status.containerStatuses());
-    all.addAll(status.initContainerStatuses());
-    all.addAll(status.ephemeralContainerStatuses());
-    return all;
   }
 
   /** A flatMap without a stream, because it runs for every write of a pod. */

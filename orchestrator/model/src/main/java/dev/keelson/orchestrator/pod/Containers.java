@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Iterates over the containers of a pod and their statuses, for reading and changing. */
 public final class Containers {
@@ -25,6 +26,12 @@ public final class Containers {
     spec.ephemeralContainers().forEach(each -> containers.add(Container.of(each.json())));
     containers.removeIf(each -> !each.isPresent());
     return containers;
+  }
+
+  /** Returns the containers that run for the pod's whole life: app containers, then sidecars. */
+  public static List<Container> appsAndSidecars(PodSpec spec) {
+    return Stream.concat(spec.containers().stream(), spec.initContainers().stream().filter(Containers::isSidecar))
+        .toList();
   }
 
   /** The init, app or ephemeral container with this name. */

@@ -1,12 +1,10 @@
 package dev.keelson.orchestrator.pod;
 
-import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.types.core.v1.ContainerPort;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Protocol;
 import dev.keelson.orchestrator.types.core.v1.ServicePort;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
 
 /** Resolves a Service port's {@code targetPort} for a pod. */
 public final class TargetPort {
@@ -18,15 +16,9 @@ public final class TargetPort {
     if (!target.isText()) {
       return OptionalInt.of(target.intValue() == 0 ? port.port() : target.intValue());
     }
-    return containers(pod).flatMap(container -> container.ports().stream())
+    return Containers.appsAndSidecars(pod.spec()).stream().flatMap(container -> container.ports().stream())
         .filter(each -> each.name().equals(target.toString())
             && each.protocol().orElse(Protocol.TCP) == port.protocol().orElse(Protocol.TCP))
         .mapToInt(ContainerPort::containerPort).findFirst();
-  }
-
-  /** Returns the app containers and sidecars. */
-  private static Stream<Container> containers(Pod pod) {
-    var spec = pod.spec();
-    return Stream.concat(spec.containers().stream(), spec.initContainers().stream().filter(Containers::isSidecar));
   }
 }

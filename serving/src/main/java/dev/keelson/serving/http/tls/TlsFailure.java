@@ -1,5 +1,6 @@
 package dev.keelson.serving.http.tls;
 
+import dev.keelson.base.Causes;
 import io.netty.handler.ssl.NotSslRecordException;
 import java.net.InetAddress;
 import java.security.cert.CertificateException;
@@ -31,10 +32,9 @@ public final class TlsFailure {
 
   /** Returns Go's message for a failed handshake or connection. */
   public static String text(SSLException failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof CertificateException refused) {
-        return String.valueOf(refused.getMessage());
-      }
+    var refused = Causes.find(failure, CertificateException.class);
+    if (refused.isPresent()) {
+      return String.valueOf(refused.get().getMessage());
     }
     var message = String.valueOf(failure.getMessage());
     var alert = ALERT.matcher(message);
@@ -72,12 +72,8 @@ public final class TlsFailure {
   }
 
   private static boolean isOutsideValidity(CertificateException refused) {
-    for (Throwable cause = refused; cause != null; cause = cause.getCause()) {
-      if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
-        return true;
-      }
-    }
-    return false;
+    return Causes.has(refused, CertificateExpiredException.class)
+        || Causes.has(refused, CertificateNotYetValidException.class);
   }
 
   /** Describes a mismatch between the certificate and the host; empty if they match. */

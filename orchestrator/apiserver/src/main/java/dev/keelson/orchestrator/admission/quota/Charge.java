@@ -3,7 +3,6 @@ package dev.keelson.orchestrator.admission.quota;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.pod.Amounts;
 import dev.keelson.orchestrator.types.core.v1.ResourceQuota;
-import dev.keelson.orchestrator.value.Quantity;
 import java.util.HashSet;
 
 /** How much of one quota a write uses. */
@@ -21,7 +20,7 @@ record Charge(Review review, Amounts usage) {
     }
     var sum = used.plus(requested);
     var exceeded = new HashSet<>(requested.names());
-    exceeded.removeIf(name -> amount(sum, name).compareTo(amount(hard, name)) <= 0);
+    exceeded.removeIf(name -> sum.get(name).compareTo(hard.get(name)) <= 0);
     // A status reports what has happened already: refusing it would free nothing, and would block its controller.
     if (!exceeded.isEmpty() && !review.subject().subresource().equals("status")) {
       throw review.forbidden("exceeded quota: %s, requested: %s, used: %s, limited: %s".formatted(quota.name(),
@@ -30,9 +29,5 @@ record Charge(Review review, Amounts usage) {
     var charged = quota.copy();
     charged.editStatus().setUsed(sum.byName());
     return charged;
-  }
-
-  private static Quantity amount(Amounts amounts, String name) {
-    return amounts.find(name).orElse(Quantity.ZERO);
   }
 }

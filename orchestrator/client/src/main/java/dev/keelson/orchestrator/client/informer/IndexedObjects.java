@@ -35,8 +35,7 @@ final class IndexedObjects implements Indexer {
 
   /** Returns the previous object. */
   Optional<ObjectNode> put(ObjectNode object) {
-    lock.lock();
-    try {
+    return locked(() -> {
       var key = key(object);
       var cached = CachedObject.of(key, object);
       var before = Optional.ofNullable(byKey.put(key, cached)).map(CachedObject::object);
@@ -49,15 +48,12 @@ final class IndexedObjects implements Indexer {
       }
       updateLazyIndexes(key, before, Optional.of(object));
       return before;
-    } finally {
-      lock.unlock();
-    }
+    });
   }
 
   /** Returns the previous object. */
   Optional<ObjectNode> remove(ObjectKey key) {
-    lock.lock();
-    try {
+    return locked(() -> {
       var before = Optional.ofNullable(byKey.remove(key)).map(CachedObject::object);
       before.ifPresent(old -> {
         removeFrom(byNamespace, key.namespace(), key);
@@ -65,9 +61,7 @@ final class IndexedObjects implements Indexer {
       });
       updateLazyIndexes(key, before, Optional.empty());
       return before;
-    } finally {
-      lock.unlock();
-    }
+    });
   }
 
   private void updateLazyIndexes(ObjectKey key, Optional<ObjectNode> before, Optional<ObjectNode> after) {
@@ -167,10 +161,10 @@ final class IndexedObjects implements Indexer {
     return locked(() -> objects(index.getOrDefault(value, Map.of())));
   }
 
-  private <T> T locked(Supplier<T> read) {
+  private <T> T locked(Supplier<T> action) {
     lock.lock();
     try {
-      return read.get();
+      return action.get();
     } finally {
       lock.unlock();
     }

@@ -2,15 +2,12 @@ package dev.keelson.orchestrator.controller.autoscale;
 
 import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.pod.PodAmounts;
-import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.types.core.v1.Pod;
-import dev.keelson.orchestrator.types.core.v1.PodSpec;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Computes the number of pods that leads to the target usage (kubernetes' ReplicaCalculator). Pods without measurements
@@ -126,7 +123,7 @@ final class UsagePlan {
       return podLevelRequest.get().milliValue();
     }
     long sum = 0;
-    for (var each : measuredContainers(pod.spec())) {
+    for (var each : Containers.appsAndSidecars(pod.spec())) {
       var name = each.name();
       if (container.isEmpty() || container.equals(name)) {
         var request = each.resources().requests().get(resource);
@@ -138,12 +135,6 @@ final class UsagePlan {
       }
     }
     return sum;
-  }
-
-  /** Returns the containers whose usage is measured, including sidecars. */
-  private static List<Container> measuredContainers(PodSpec spec) {
-    return Stream.concat(spec.containers().stream(), spec.initContainers().stream().filter(Containers::isSidecar))
-        .toList();
   }
 
   private static long sum(Map<String, Long> amounts) {

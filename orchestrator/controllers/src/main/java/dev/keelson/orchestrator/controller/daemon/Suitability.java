@@ -1,10 +1,8 @@
 package dev.keelson.orchestrator.controller.daemon;
 
-import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.selector.NodeSelector;
 import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
 import dev.keelson.orchestrator.types.core.v1.Node;
-import dev.keelson.orchestrator.types.core.v1.PodSpec;
 import dev.keelson.orchestrator.types.core.v1.TaintEffect;
 
 /**
@@ -19,17 +17,11 @@ record Suitability(boolean shouldRun, boolean mayStay) {
   static Suitability of(DaemonSet set, Node node) {
     var spec = set.spec().template().spec();
     var wanted = spec.nodeName();
-    if ((!wanted.isEmpty() && !wanted.equals(node.name())) || !isSelected(spec, node)) {
+    if ((!wanted.isEmpty() && !wanted.equals(node.name())) || !NodeSelector.matchesPod(spec, node)) {
       return NONE;
     }
     var tolerations = Tolerations.of(set);
     boolean mayStay = tolerations.allow(node, TaintEffect.NO_EXECUTE);
     return new Suitability(mayStay && tolerations.allow(node, TaintEffect.NO_SCHEDULE), mayStay);
-  }
-
-  private static boolean isSelected(PodSpec spec, Node node) {
-    var required = spec.affinity().nodeAffinity().requiredDuringSchedulingIgnoredDuringExecution();
-    return LabelSelector.ofLabels(spec.nodeSelector()).matches(node.metadata().labels())
-        && NodeSelector.matches(required, node);
   }
 }

@@ -65,9 +65,7 @@ final class NodeTaintPlan {
     }
     var taints = new ArrayList<Taint>();
     for (var taint : existing) {
-      if (!isManaged(taint)) {
-        taints.add(taint);
-      } else if (wanted.remove(id(taint)) != null) {
+      if (!isManaged(taint) || wanted.remove(id(taint)) != null) {
         taints.add(taint);
       }
     }

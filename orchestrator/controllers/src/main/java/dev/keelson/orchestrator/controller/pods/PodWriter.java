@@ -11,8 +11,6 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 
 /** Creates and deletes pods, and records events for their owner (kubernetes' RealPodControl). */
 public final class PodWriter {
-  private static final String NAMESPACE_TERMINATING = "NamespaceTerminating";
-
   private final ApiClient client;
   private final EventRecorder events;
 
@@ -59,8 +57,6 @@ public final class PodWriter {
 
   /** Whether the failure is due to a terminating namespace, so that a retry is pointless. */
   public static boolean isTerminatingNamespace(RuntimeException failure) {
-    return failure instanceof Refusal refusal && refusal.details().stream()
-        .flatMap(details -> details.causes().stream())
-        .anyMatch(cause -> cause.reason().equals(NAMESPACE_TERMINATING));
+    return failure instanceof Refusal refusal && refusal.isNamespaceTerminating();
   }
 }

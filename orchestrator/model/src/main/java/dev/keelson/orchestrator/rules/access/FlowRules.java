@@ -110,7 +110,7 @@ final class FlowRules {
   }
 
   /** Checks that a list is not empty and that a wildcard is alone. Returns whether it has entries and no wildcard. */
-  private static boolean checkEntries(FieldValue list, String ifEmpty, String others) {
+  static boolean checkEntries(FieldValue list, String ifEmpty, String others) {
     boolean wildcard = Values.texts(list).contains("*");
     if (list.blank()) {
       list.required(ifEmpty);

@@ -105,27 +105,19 @@ final class Webhooks {
   }
 
   static void rule(RuleWithOperationsField rule) {
-    entries(rule.apiGroups(), "API groups");
-    entries(rule.apiVersions(), "API versions");
+    FlowRules.checkEntries(rule.apiGroups(), "", "API groups");
+    FlowRules.checkEntries(rule.apiVersions(), "", "API versions");
     if (!rule.legacyRules() && !rule.resources().blank()) {
       resources(rule.resources());
     } else {
-      entries(rule.resources(), "resources");
+      FlowRules.checkEntries(rule.resources(), "", "resources");
     }
-    entries(rule.operations(), "operations");
+    FlowRules.checkEntries(rule.operations(), "", "operations");
     if (!rule.legacyRules()) {
       rule.apiVersions().forEach(Values::requiredText);
     }
     rule.operations().forEach(operation -> Values.supported(operation, OPERATIONS));
     Values.supportedIfPresent(rule.scope(), Set.of("*", "Cluster", "Namespaced"));
-  }
-
-  private static void entries(FieldValue list, String others) {
-    if (list.blank()) {
-      list.required("");
-    } else if (list.size() > 1 && Values.texts(list).contains("*")) {
-      list.invalid("if '*' is present, must not specify other " + others);
-    }
   }
 
   /** Wildcards must not overlap with the other entries. */

@@ -1,7 +1,6 @@
 package dev.keelson.orchestrator.scheduler.snapshot.node;
 
 import dev.keelson.orchestrator.pod.Amounts;
-import dev.keelson.orchestrator.value.Quantity;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -25,17 +24,13 @@ public record Resources(long milliCpu, long memoryBytes, long ephemeralBytes, So
         extended.put(name, amount.value());
       }
     });
-    return new Resources(amount(amounts, "cpu").milliValue(), amount(amounts, "memory").value(),
-        amount(amounts, "ephemeral-storage").value(),
+    return new Resources(amounts.get("cpu").milliValue(), amounts.get("memory").value(),
+        amounts.get("ephemeral-storage").value(),
         extended.isEmpty() ? NONE.extended : Collections.unmodifiableSortedMap(extended));
   }
 
   private static boolean hasOwnField(String name) {
     return name.equals("cpu") || name.equals("memory") || name.equals("ephemeral-storage");
-  }
-
-  private static Quantity amount(Amounts amounts, String name) {
-    return amounts.find(name).orElse(Quantity.ZERO);
   }
 
   /** Returns the amount of a resource by name; {@code cpu} is in thousandths. */

@@ -43,12 +43,7 @@ public final class PodReader {
   }
 
   private static Optional<PodId.Owner> owner(Pod pod) {
-    for (var owner : pod.metadata().ownerReferences()) {
-      if (owner.controller().orElse(false)) {
-        return Optional.of(new PodId.Owner(owner.apiVersion(), owner.kind(), owner.name(), owner.uid()));
-      }
-    }
-    return Optional.empty();
+    return pod.controller().map(owner -> new PodId.Owner(owner.apiVersion(), owner.kind(), owner.name(), owner.uid()));
   }
 
   private static PodDemand demand(Pod pod) {
