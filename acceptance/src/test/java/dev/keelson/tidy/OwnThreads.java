@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,9 +36,16 @@ final class OwnThreads {
   private OwnThreads() {}
 
   static DescribedPredicate<JavaAccess<?>> threadOrSleep() {
+    // There are many accesses, but few names.
+    var owners = new HashMap<String, List<String>>();
     return describe("starts a thread or sleeps; use Worker, Threads or Wait", access -> usesCommonPool(access)
-        || REFUSED.entrySet().stream().anyMatch(refused -> refused.getValue().matcher(access.getName()).matches()
-            && access.getTargetOwner().isAssignableTo(refused.getKey())));
+        || owners.computeIfAbsent(access.getName(), OwnThreads::classesThatRefuse).stream()
+            .anyMatch(access.getTargetOwner()::isAssignableTo));
+  }
+
+  private static List<String> classesThatRefuse(String name) {
+    return REFUSED.entrySet().stream().filter(refused -> refused.getValue().matcher(name).matches())
+        .map(Map.Entry::getKey).toList();
   }
 
   private static boolean usesCommonPool(JavaAccess<?> access) {
