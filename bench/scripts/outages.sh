@@ -48,7 +48,7 @@ bench_campaign() {
   need_jdk
   say "building the package ..."
   files=$(dist/scripts/package.sh "${product:?}" dist/target/packages)
-  run_campaign "$@" "--deb=$(grep '\.deb$' <<<"$files")"
+  run_campaign "$@" "--deb=$(grep '/keelson_[^/]*\.deb$' <<<"$files")"
 }
 
 bench_outages() {

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# package.sh PRODUCT DIRECTORY [ARCHITECTURE]: writes the .deb, the .tar.gz, the etcd image and the CycloneDX list of
-# components of a built product, and prints their paths.
+# package.sh PRODUCT DIRECTORY [ARCHITECTURE]: writes the packages keelson and keelson-etcd, each as a .deb and a
+# .tar.gz, the etcd image and the CycloneDX list of components of a built product, and prints their paths.
+# This script fills the tree of each package, and pack.sh packs it.
 # Needs a JDK 25 (KEELSON_JAVA_HOME), dpkg-deb, a C compiler and a static busybox; not root. The same product and tools
 # give the same bytes. For arm64 on amd64, it also needs apt, a cross compiler and qemu-user.
 set -euo pipefail
@@ -55,6 +56,7 @@ export SOURCE_DATE_EPOCH
 work=$(mktemp -d "$output/.work.XXXXXX")
 trap 'wait; rm -rf "$work"' EXIT
 tree=$work/keelson
+store=$work/keelson-etcd
 java_options=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -cp "$tree/lib/*")
 
 # The tree's programs run on its own runtime, unless that would have to be emulated.
@@ -111,71 +113,26 @@ write_manual() {
   gzip -9n "$pages"/*.1
 }
 
-set_dates() {
-  find "$1" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
-}
-
-write_tar() {
-  local root=$work/tar/$name
-  mkdir "$work/tar"
-  cp -a "$tree" "$root"
-  install -m 755 $sources/install.sh "$root"
-  install -m 644 $sources/purge.sh "$root/lib"
-  install -m 644 $sources/needrestart.conf "$root/share"
-  tar -C "$work/tar" --create --format=gnu --sort=name --owner=0 --group=0 --numeric-owner \
-    --mtime="@$SOURCE_DATE_EPOCH" "$name" | gzip -4n >"$work/$name.tar.gz"
-}
-
-# lay_out_deb ROOT: what the system looks for moves from the tree to its usual places.
-lay_out_deb() {
-  local usr=$1/usr share=$1/usr/lib/keelson/share program
-  mkdir -p "$usr"/{bin,lib/systemd/system/multi-user.target.wants,share/{doc/keelson,zsh}} "$1/etc/default"
-  cp -a "$tree" "$usr/lib/keelson"
-  ln -s ../lib/keelson/bin/keelson "$usr/bin/keelson"
-  for program in etcd etcdctl etcdutl; do ln -s ../lib/keelson/bin/$program "$usr/bin/keelson-$program"; done
-  mv "$share"/{man,bash-completion} "$usr/share"
-  mv "$share/zsh/site-functions" "$usr/share/zsh/vendor-completions"
-  mv "$share"/systemd/*.service "$usr/lib/systemd/system"
-  ln -s ../keelson-aot.service "$usr/lib/systemd/system/multi-user.target.wants"
-  mv "$share/systemd/keelson-etcd.default" "$1/etc/default/keelson-etcd"
-  install -D -m 644 $sources/needrestart.conf "$1/etc/needrestart/conf.d/keelson.conf"
-  # upgrade-deb.sh rebuilds the package from the installed files, and needs the conffiles as they were shipped.
-  cp -a "$1/etc" "$share/etc"
-  rmdir "$share"/{zsh,systemd}
-  install -m 644 "$share"/doc/* $sources/debian/copyright "$usr/share/doc/keelson"
-  printf 'keelson (%s) unstable; urgency=medium\n\n  * Keelson %s.\n\n -- %s  %s\n' "$version" "$version" \
-    "$(sed -n 's/^Maintainer: //p' $sources/debian/control)" "$(date -R -d "@$SOURCE_DATE_EPOCH")" |
-    gzip -9n >"$usr/share/doc/keelson/changelog.gz"
-}
-
-# The newest version of glibc that a binary of the tree refers to. Keelson supports none before 2.34.
-glibc_needed() {
-  { echo 2.34 && LC_ALL=C grep -rhaoP --exclude=modules --exclude='*.jsa' 'GLIBC_\K2\.\d+' "$tree"/{runtime,lib/native}; } |
-    sort --version-sort | tail -n 1
-}
-
-write_deb() {
-  local root=$work/deb control=$work/control script libraries=''
-  lay_out_deb "$root"
-  mkdir "$control"
-  # Some JDKs bring their own zlib, others use the system's.
-  ! grep -q 'libz\.so\.1' "$tree/runtime/lib/libzip.so" || libraries=', zlib1g'
-  sed "s/@VERSION@/$version/; s/@ARCHITECTURE@/$architecture/; s/@RUNTIME_DEPENDS@/$libraries/
-    s/libc6 ([^)]*)/libc6 (>= $(glibc_needed))/
-    s/@SIZE@/$(find "$root" -type f -printf '%s\n' | awk '{ kb += int(($1 + 1023) / 1024) } END { print kb }')/" \
-    $sources/debian/control >"$control/control"
-  for script in postinst prerm postrm; do
-    sed -e "/^# shellcheck source=/d; /^\. .*purge.sh$/ { r $sources/purge.sh" -e 'd }' $sources/debian/$script.sh \
-      >"$control/$script"
-    chmod 755 "$control/$script"
+# The store's tree is a part of the full one: what the etcd image has, and what installs, trains and documents it.
+copy_store() {
+  local files page
+  files=$(run_class dev.keelson.images.product.StoreFiles "$tree" "$architecture")
+  mkdir -p "$store"/share/{doc,man/man1}
+  printf '%s\n' "$files" LICENSE runtime lib/{system,train}.sh share/systemd/keelson-etcd.{service,default} |
+    (cd "$tree" && xargs -d '\n' cp -a --parents -t "$store")
+  sed 's/man:keelson(1)/man:keelson-etcd(1)/' "$tree/share/systemd/keelson-aot.service" \
+    >"$store/share/systemd/keelson-aot.service"
+  for page in share/man/man1/keelson-{etcd,etcdctl,etcdutl}.1.gz; do
+    gzip -cd "$tree/$page" | sed '/^\.SH SEE ALSO$/,$d' | gzip -9n >"$store/$page"
   done
-  (cd "$root" && find etc -type f -printf '/%p\n' | sort) >"$control/conffiles"
-  (cd "$root" && find usr -type f -print0 | sort -z | xargs -0 md5sum) >"$control/md5sums"
-  mv "$control" "$root/DEBIAN"
-  chmod -R g-s "$root"
-  set_dates "$root"
-  # Most of the size is jars, which xz takes minutes to shrink by a few percent.
-  dpkg-deb --root-owner-group -Zgzip -z4 --build "$root" "$work/$name.deb" >/dev/null
+}
+
+# Notices selects the jars by itself, but lists all native code.
+write_store_notices() {
+  mkdir "$work/notices"
+  cp -r $sources/licenses "$work/notices"
+  grep -vE '^- .*\(in (jffi|the pause image)\)' $sources/third-party.txt >"$work/notices/third-party.txt"
+  run_bundled dev.keelson.dist.manual.Notices "$store" "$work/notices" >"$store/share/doc/THIRD-PARTY-NOTICES"
 }
 
 copy_programs
@@ -184,7 +141,8 @@ dist/scripts/runtime.sh "$java_home" "$tree/runtime" ${system:+"$system/jmods"} 
 version=$(run_program keelson --version | sed -n 's/^keelson \([0-9][^ ,]*\).*/\1/p')
 [[ -n $version ]] || die "keelson --version prints no version"
 name=keelson_${version}_$architecture
-image=keelson-etcd_${version}_$architecture.oci.tar
+store_name=keelson-etcd_${version}_$architecture
+image=$store_name.oci.tar
 date=$(date -d "@$SOURCE_DATE_EPOCH" +%F)
 
 write_manual &
@@ -197,13 +155,15 @@ run_class dev.keelson.images.product.ProductImages "$tree" "$version" images/src
   ${system:+"$system"} >&2
 wait $manual
 
-write_tar &
-tar=$!
-write_deb
-wait $tar
+copy_store
+write_store_notices
+for package in keelson keelson-etcd; do
+  dist/scripts/pack.sh "$work/$package" $package "$version" "$architecture" "$work"
+done
 
-rm -f "$output"/keelson_*_"$architecture".{deb,tar.gz,cdx.json} "$output"/keelson-etcd_*_"$architecture".oci.tar
-for file in "$name.deb" "$name.tar.gz" "$image" "$name.cdx.json"; do
+rm -f "$output"/keelson_*_"$architecture".{deb,tar.gz,cdx.json}
+rm -f "$output"/keelson-etcd_*_"$architecture".{deb,tar.gz,oci.tar}
+for file in {"$name","$store_name"}.{deb,tar.gz} "$image" "$name.cdx.json"; do
   mv "$work/$file" "$output"
   echo "$output/$file"
 done

@@ -8,7 +8,7 @@
 #
 # A training runs three etcd members, and a control plane with a hollow node, on temporary data. Java writes each cache as its
 # process exits, and the cache is then renamed into place. So a training may be killed at any time, and a cluster may run
-# on the same machine.
+# on the same machine. The package keelson-etcd has no control plane, and trains only the members.
 set -euo pipefail
 
 script=$(readlink -f "$0")
@@ -240,13 +240,20 @@ stop_training() {
   rm -rf "$work"
 }
 
+has_kubernetes() { [[ -e $home/bin/keelson ]]; }
+
+caches_are_current() {
+  local cache caches=(etcd)
+  ! has_kubernetes || caches+=(keelson agent command)
+  for cache in "${caches[@]}"; do
+    cache_matches "$cache" '*.jar' || return 1
+  done
+}
+
 # The first run of this script decides whether to train, and runs it again with limits and, if it can, without a network.
 isolate() {
   local wrap=() available
-  if [[ -n $mode ]] && cache_matches keelson '*.jar' && cache_matches agent '*.jar' && cache_matches command '*.jar' &&
-    cache_matches etcd '*.jar'; then
-    exit 0
-  fi
+  [[ -z $mode ]] || ! caches_are_current || exit 0
   # Even if enough is free now, a server or pods that start during the training would run out of memory.
   find_memory
   ((machine_mib >= small_machine_mib)) ||
@@ -298,7 +305,9 @@ rm -rf "$work/run"
 mkdir "$work/run"
 cd "$work/run"
 
-begin train_cluster
-[[ $mode != --background ]] || wait $!
+if has_kubernetes; then
+  begin train_cluster
+  [[ $mode != --background ]] || wait $!
+fi
 begin train_member
 for part in "${parts[@]}"; do wait "$part"; done

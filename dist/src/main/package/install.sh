@@ -60,11 +60,14 @@ if [ "$(id -u)" = 0 ]; then
   fi
 fi
 
+# has_kubernetes TREE: the archive keelson-etcd has only the store.
+has_kubernetes() { [ -e "$1/bin/keelson" ]; }
+
 # Prints each symbolic link that belongs to the installation: its target below $home, a space, and its path below $prefix.
 links() {
-  echo "bin/keelson bin/keelson"
+  ! has_kubernetes "$home" || echo "bin/keelson bin/keelson"
   for program in etcd etcdctl etcdutl; do echo "bin/$program bin/keelson-$program"; done
-  (cd "$home" && find share/man share/bash-completion share/zsh -type f) | sed 's/.*/& &/'
+  (cd "$home" && find share -type f) | grep -E '^share/(man|bash-completion|zsh)/' | sed 's/.*/& &/'
 }
 
 unlink_all() {
@@ -131,6 +134,10 @@ install() {
     die "the Java runtime in $source does not run here; use the archive for this machine ($(uname -m), Linux with glibc)"
   { mkdir -p "$prefix/lib" "$prefix/bin" && [ -w "$prefix/lib" ] && [ -w "$prefix/bin" ]; } 2>/dev/null ||
     die "cannot write to $prefix; run this with sudo, or choose another --prefix"
+  if has_kubernetes "$home" && ! has_kubernetes "$source"; then
+    die "$home has the full package, which includes the store; upgrade it with keelson_VERSION_ARCH.tar.gz," \
+      "or first run $home/install.sh --uninstall"
+  fi
   event=installed
   [ ! -d "$home" ] && [ ! -d "$home.old" ] || event=upgraded
   if [ $event = upgraded ] && [ "$source" != "$home" ]; then
@@ -148,8 +155,14 @@ install() {
   "$home/lib/system.sh" $event
   rm -rf "$home.old"
   [ "${KEELSON_RESTART:-}" != off ] || return 0 # upgrade.sh starts the new version, with a time limit
-  echo "Installed $("$home/bin/keelson" --version) in $home."
-  print_next_steps
+  if has_kubernetes "$home"; then
+    echo "Installed $("$home/bin/keelson" --version) in $home."
+    print_next_steps
+  else
+    echo "Installed keelson-etcd in $home. To uninstall: $home/install.sh --uninstall"
+    [ $event = upgraded ] || [ $KEELSON_UNITS = no ] ||
+      echo "Next: edit /etc/default/keelson-etcd, and run: sudo systemctl enable --now keelson-etcd"
+  fi
 }
 
 uninstall() {
@@ -160,12 +173,14 @@ uninstall() {
   fi
   [ -w "$prefix/lib" ] || die "cannot write to $prefix; run this with sudo"
   # The units may be those of another installation by now.
-  grep -qsF "$prefix/bin/keelson" "$units/keelson-server.service" || KEELSON_UNITS=no
+  if has_kubernetes "$home"; then unit=keelson-server.service; else unit=keelson-etcd.service; fi
+  grep -qsF "$prefix/bin/keelson" "$units/$unit" || KEELSON_UNITS=no
   "$home/lib/system.sh" removing
   if [ $KEELSON_UNITS = yes ]; then
     # shellcheck source=dist/src/main/package/purge.sh
     . "$home/lib/purge.sh"
-    purge
+    ! has_kubernetes "$home" || purge_kubernetes
+    purge_store
     ! cmp -s "$home/share/systemd/keelson-etcd.default" /etc/default/keelson-etcd || rm /etc/default/keelson-etcd
     ! cmp -s "$home/share/needrestart.conf" "$needrestart" || rm "$needrestart"
   fi
@@ -185,5 +200,5 @@ uninstall() {
 
 umask 022
 [ ! -e "$home" ] || [ -f "$home/install.sh" ] ||
-  die "$home exists but was not installed by this script; remove it (apt remove keelson), or choose another --prefix"
+  die "$home exists but was not installed by this script; remove it with apt, or choose another --prefix"
 $action

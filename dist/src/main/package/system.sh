@@ -11,7 +11,12 @@ set -eu
 
 home=$(readlink -f "$0")
 home=${home%/lib/*}
-units='keelson-agent.service keelson-server.service keelson-etcd.service'
+
+# The package keelson-etcd has only the store.
+has_kubernetes() { [ -e "$home/bin/keelson" ]; }
+
+units=keelson-etcd.service
+! has_kubernetes || units="keelson-agent.service keelson-server.service $units"
 
 manages_system() { [ "${KEELSON_UNITS:-}" != no ]; }
 has_systemd() { manages_system && [ -d /run/systemd/system ]; }
@@ -40,7 +45,7 @@ allows() {
 restart_running() {
   set --
   for unit in keelson-server.service keelson-agent.service; do
-    ! allows restart "$unit" || set -- "$@" "$unit"
+    ! has_kubernetes || ! allows restart "$unit" || set -- "$@" "$unit"
   done
   [ $# = 0 ] || systemctl try-restart "$@" || true
   ! allows restart keelson-etcd.service || systemctl try-restart --no-block keelson-etcd.service || true
@@ -74,7 +79,7 @@ stop_training() {
 backed_up=/run/keelson-upgrade-backed-up
 
 back_up() {
-  [ "${KEELSON_BACKUP:-}" != off ] && manages_system && [ -e /etc/keelson/config.yaml ] || return 0
+  [ "${KEELSON_BACKUP:-}" != off ] && manages_system && has_kubernetes && [ -e /etc/keelson/config.yaml ] || return 0
   "$home/bin/keelson" backup save --before-upgrade
 }
 
@@ -107,9 +112,9 @@ case ${1:-} in
     start_training
     ;;
   removing)
-    ! manages_system || "$home/lib/upgrade.sh" forget || true
+    ! manages_system || ! has_kubernetes || "$home/lib/upgrade.sh" forget || true
     if has_systemd; then
-      if systemctl --quiet is-active keelson-agent.service; then
+      if has_kubernetes && systemctl --quiet is-active keelson-agent.service; then
         echo "keelson: the pods of this node keep running until the next reboot." \
           "To remove them, install Keelson again and run: keelson reset" >&2
       fi

@@ -26,7 +26,8 @@ final class InstallScriptTest {
     }
     script("archive/share/systemd/keelson-server.service", "ExecStart=/usr/bin/keelson server");
     script("archive/lib/system.sh", "echo system \"$*\"");
-    script("archive/lib/purge.sh", "purge() { :; }");
+    script("archive/lib/purge.sh",
+        "purge_kubernetes() { echo purge Kubernetes; }; purge_store() { echo purge store; }");
     script("bin/id", "echo 0");
     script("bin/selinuxenabled", "exit 1");
     script("bin/semanage", "exit 127");
@@ -63,6 +64,31 @@ final class InstallScriptTest {
     assertTrue(run("archive/install.sh").contains("sudo /usr/local/bin/keelson init"));
     run("archive/install.sh --uninstall");
     assertTrue(run("PATH=$PATH:$PWD/usr/local/bin archive/install.sh").contains("sudo keelson init"));
+  }
+
+  @Test
+  void the_archive_of_the_store_installs_and_uninstalls_only_the_store() throws Exception {
+    copyAsStore();
+    var installed = run("store/install.sh");
+    assertTrue(installed.startsWith("system installed\nInstalled keelson-etcd in /usr/local/lib/keelson."), installed);
+    assertEquals("keelson-etcd\nkeelson-etcdctl\nkeelson-etcdutl\n", run("ls usr/local/bin"));
+    var removed = run("store/install.sh --uninstall");
+    assertTrue(removed.startsWith("system removing\npurge store\n"), removed);
+    assertEquals("", run("find usr/local ! -type d"));
+  }
+
+  @Test
+  void the_full_archive_replaces_that_of_the_store_but_not_the_reverse() throws Exception {
+    copyAsStore();
+    assertTrue(run("store/install.sh && archive/install.sh").contains("system upgraded\n"));
+    assertTrue(run("! store/install.sh").startsWith("install.sh: /usr/local/lib/keelson has the full package"));
+    run("usr/local/bin/keelson");
+  }
+
+  private void copyAsStore() throws IOException, InterruptedException {
+    script("archive/share/systemd/keelson-etcd.service", "ExecStart=/usr/bin/keelson-etcd");
+    script("archive/share/systemd/keelson-aot.service", "");
+    run("cp -R archive store && cd store && rm -r bin/keelson share/zsh share/bash-completion share/*/*-server.*");
   }
 
   @Test

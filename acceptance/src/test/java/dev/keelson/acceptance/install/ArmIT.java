@@ -39,6 +39,8 @@ final class ArmIT {
         tar -xzf '%s' -C tree --strip-components=1
         dpkg-deb --raw-extract '%s' deb
         unpack_image '%s' etcd
+        mkdir store && tar -xzf '%s' -C store --strip-components=1
+        dpkg-deb --raw-extract '%s' store-deb
         unpack_image tree/share/images/pause.tar pause
         ln -s ../etcd/{lib,usr} libraries
         echo '#!/bin/sh\nexec qemu-aarch64 -cpu cortex-a72 -L "'$PWD'/libraries" "$@"' >emulate
@@ -47,7 +49,8 @@ final class ArmIT {
         chmod +x emulate tree/runtime/bin/java
         echo '#!/bin/sh\nKEELSON_JAVA_HOME= exec "'$PWD'/tree/bin/etcd" "$@"' >etcd-arm64
         chmod +x etcd-arm64
-        """.formatted(Packages.tar("arm64"), Packages.deb("arm64"), Packages.etcdImage("arm64")));
+        """.formatted(Packages.tar("arm64"), Packages.deb("arm64"), Packages.etcdImage("arm64"),
+            Packages.storeTar("arm64"), Packages.storeDeb("arm64")));
   }
 
   @Test
@@ -58,7 +61,7 @@ final class ArmIT {
           busybox unzip -q $jar '*aarch64-Linux/*.so' '*aarch_64.so' -d jars
         done
         test $(find jars -name '*.so' | wc -l) = 2
-        { find tree deb etcd pause jars -type f -exec readelf -hlW {} + 2>/dev/null || true; } |
+        { find tree deb store store-deb etcd pause jars -type f -exec readelf -hlW {} + 2>/dev/null || true; } |
           awk '$1 == "Machine:" || $1 == "LOAD" { print $NF }' | sort -u"""));
     assertEquals("arm64\narm64\n", shell().succeeds("jq -r .architecture etcd.json pause.json"));
     assertEquals("ok\n", shell().succeeds("./emulate etcd/bin/sh -c 'echo ok'"));
@@ -67,15 +70,27 @@ final class ArmIT {
 
   @Test
   void the_deb_names_what_its_runtime_needs() {
-    var control = shell().succeeds("cat deb/DEBIAN/control");
-    for (var phrase : List.of("Architecture: arm64", "libc6 (>= 2.38)", "zlib1g")) {
-      assertTrue(control.contains(phrase), control);
+    for (var deb : List.of("deb", "store-deb")) {
+      var control = shell().succeeds("cat " + deb + "/DEBIAN/control");
+      for (var phrase : List.of("Architecture: arm64", "libc6 (>= 2.38)", "zlib1g")) {
+        assertTrue(control.contains(phrase), control);
+      }
     }
+  }
+
+  /** The other tests run the full tree, and so cover these files. */
+  @Test
+  void the_package_of_the_store_has_the_native_files_of_the_full_one() {
+    assertEquals("etcdctl-quick-aarch64\nlibrocksdbjni-linux-aarch64.so\n", shell().succeeds("""
+        diff -r store/runtime deb/usr/lib/keelson/runtime
+        cd store/lib/native
+        for file in *; do cmp $file ../../../tree/lib/native/$file; echo $file; done"""));
   }
 
   @Test
   void the_packages_of_both_architectures_lie_side_by_side() {
-    var files = List.of(Packages.deb("arm64"), Packages.tar("arm64"), Packages.etcdImage("arm64"), Packages.deb());
+    var files = List.of(Packages.deb("arm64"), Packages.tar("arm64"), Packages.etcdImage("arm64"),
+        Packages.storeDeb("arm64"), Packages.storeTar("arm64"), Packages.deb(), Packages.storeDeb("amd64"));
     assertEquals(files, files.stream().filter(Files::exists).toList());
   }
 

@@ -66,6 +66,7 @@ final class ClusterUpgradeIT {
 
   private void install() {
     site.shareCaches();
+    site.shareStorePackages();
     site.locally("scripts/upgrade-packages.sh '%s' '%s' %s '%s'"
         .formatted(Packages.deb(), Packages.tar(), NEXT, site.share()));
     cluster.prepareDisk(manual.commands("Install the package"));
@@ -103,6 +104,8 @@ final class ClusterUpgradeIT {
     assertAll(
         () -> first.refuses("is damaged", "keelson upgrade /mnt/damaged.deb"),
         () -> first.refuses("is not a package of Keelson", "keelson upgrade /mnt/foreign.deb"),
+        () -> first.refuses("has only the store", "keelson upgrade /mnt/keelson-etcd_*.deb"),
+        () -> first.refuses("has only the store", "keelson upgrade /mnt/keelson-etcd_*.tar.gz"),
         () -> first.refuses("is older than", "keelson upgrade /mnt/older.deb"),
         () -> first.refuses("no package for m2", "keelson upgrade /mnt/other-architecture.deb"),
         () -> first.refuses("no package for m4", "keelson upgrade /mnt/good.deb"),

@@ -41,4 +41,14 @@ final class InstallIT {
     new LocalNodes(site, manual).play();
     assertEquals(List.of(), manual.unplayed().stream().filter(LocalNodes.BLOCKS::contains).toList());
   }
+
+  @Test
+  void a_member_survives_upgrade_replacement_and_removal_of_the_deb_of_the_store() {
+    new StorePackage(site).playDeb();
+  }
+
+  @Test
+  void a_member_survives_upgrade_replacement_and_removal_of_the_archive_of_the_store() {
+    new StorePackage(site).playArchive();
+  }
 }

@@ -48,6 +48,14 @@ public final class Packages {
     return file("keelson", architecture, ".tar.gz");
   }
 
+  static Path storeDeb(String architecture) {
+    return file("keelson-etcd", architecture, ".deb");
+  }
+
+  static Path storeTar(String architecture) {
+    return file("keelson-etcd", architecture, ".tar.gz");
+  }
+
   static Path billOfMaterials() {
     return file("keelson", HOST, ".cdx.json");
   }

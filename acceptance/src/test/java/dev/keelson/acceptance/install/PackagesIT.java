@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class PackagesIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final long BYTES_MAX = 120_000_000;
+  private static final long STORE_BYTES_MAX = 100_000_000;
   private static final String NOTICE = "is not used because";
 
   private Path work = Path.of("");
@@ -39,6 +40,8 @@ final class PackagesIT {
         mkdir 'the tree' && tar xf "$TAR" -C 'the tree' --strip-components=1
         ln -s "$PWD/the tree/bin/etcdctl" linked-etcdctl
         dpkg-deb --raw-extract "$DEB" deb
+        mkdir store && tar xf "$STORE_TAR" -C store --strip-components=1
+        dpkg-deb --raw-extract "$STORE_DEB" store-deb
         """);
   }
 
@@ -79,6 +82,40 @@ final class PackagesIT {
         dpkg-deb --contents "$DEB" | awk '$2 != "root/root"'
         cd deb && md5sum --quiet --check DEBIAN/md5sums
         for script in postinst prerm postrm; do sh -n DEBIAN/$script; done
+        """));
+  }
+
+  @Test
+  void the_deb_of_the_store_needs_nothing_of_a_node_and_gives_way_to_the_full_one() throws IOException {
+    assertEquals("libc6, libgcc-s1, libstdc++6, passwd, ca-certificates",
+        shell("dpkg-deb --field \"$STORE_DEB\" Depends").replaceAll(" \\([^)]*\\)|, zlib1g", ""));
+    assertEquals("Package: keelson-etcd\nVersion: " + Packages.version() + "\nConflicts: keelson",
+        shell("dpkg-deb --field \"$STORE_DEB\" Package Version Conflicts Replaces"));
+    assertEquals("Conflicts: keelson-etcd\nReplaces: keelson-etcd",
+        shell("dpkg-deb --field \"$DEB\" Conflicts Replaces"));
+    for (var file : List.of(Packages.storeDeb(Packages.HOST), Packages.storeTar(Packages.HOST))) {
+      assertTrue(Files.size(file) <= STORE_BYTES_MAX, file + " has " + Files.size(file) + " bytes");
+    }
+  }
+
+  @Test
+  void the_package_of_the_store_has_its_commands_units_and_pages_and_no_kubernetes() {
+    assertEquals("""
+        keelson-etcd keelson-etcdctl keelson-etcdutl
+        keelson-aot.service keelson-etcd.service multi-user.target.wants
+        keelson-etcd.1.gz keelson-etcdctl.1.gz keelson-etcdutl.1.gz
+        THIRD-PARTY-NOTICES changelog.gz copyright""", shell("""
+        cd store-deb
+        for path in bin lib/systemd/system share/man/man1 share/doc/keelson-etcd; do ls usr/$path | xargs; done
+        md5sum --quiet --check DEBIAN/md5sums
+        for file in DEBIAN/conffiles etc/default/keelson-etcd usr/lib/systemd/system/keelson-etcd.service; do
+          cmp $file ../deb/$file
+        done
+        find . ../store -xtype l -o ! -type l ! -perm -444 -o -name 'upgrade*' -o -name pause.tar -o -name '*guard' \\
+          -o -name 'keelson-agent*' -o -name 'keelson-apiserver*' -o -name 'keelson-model*'
+        ls usr/lib/keelson/lib | grep '[.]jar$' | grep -v ^keelson- | while read -r jar; do
+          grep -qF $jar usr/share/doc/keelson-etcd/THIRD-PARTY-NOTICES || echo $jar
+        done
         """));
   }
 
@@ -141,11 +178,14 @@ final class PackagesIT {
   @Test
   void checksums_cover_the_packages_and_reveal_a_changed_one() {
     var output = shell("""
-        mkdir sums && cp "$DEB" "$TAR" sums && "${DEB%/*}/../../scripts/checksums.sh" sums >/dev/null
+        mkdir sums && cp "$DEB" "$TAR" "$STORE_DEB" "$STORE_TAR" sums
+        "${DEB%/*}/../../scripts/checksums.sh" sums >/dev/null
         cd sums && echo >>"${TAR##*/}"
         ! sha256sum --check SHA256SUMS 2>/dev/null
         """);
-    assertEquals(Packages.deb().getFileName() + ": OK\n" + Packages.tar().getFileName() + ": FAILED", output);
+    assertEquals("%s: OK\n%s: OK\n%s: OK\n%s: FAILED".formatted(Packages.storeDeb(Packages.HOST).getFileName(),
+        Packages.storeTar(Packages.HOST).getFileName(), Packages.deb().getFileName(), Packages.tar().getFileName()),
+        output);
   }
 
   /** A missing module would show only when the class that needs it is first used. */
@@ -205,6 +245,24 @@ final class PackagesIT {
           deb/usr/bin/keelson-etcdutl snapshot status snapshot -w json | grep -c '"revision":2'
           """.formatted(port)));
       assertEquals(1, count(etcd.log(), "it does not exist yet"), etcd::tail);
+    } finally {
+      etcd.kill();
+    }
+  }
+
+  @Test
+  void the_programs_of_the_store_run_from_its_package() {
+    int port = Ports.free();
+    var etcd = start("store", plain(port), "etcd", "--console");
+    try {
+      assertEquals("OK\nblue\n1", shell("""
+          export ETCDCTL_ENDPOINTS=127.0.0.1:%d ETCDCTL_COMMAND_TIMEOUT=60s ETCDCTL_DIAL_TIMEOUT=60s
+          store-deb/usr/bin/keelson-etcdctl put sky blue
+          KEELSON_QUICK=no store/bin/etcdctl get sky --print-value-only
+          store/bin/etcdctl snapshot save store.db >/dev/null 2>&1
+          store-deb/usr/bin/keelson-etcdutl snapshot status store.db -w json | grep -c '"revision":2'
+          for path in ui metrics v2/keys; do curl -fsSL -o /dev/null http://$ETCDCTL_ENDPOINTS/$path; done
+          """.formatted(port)));
     } finally {
       etcd.kill();
     }
@@ -289,7 +347,9 @@ final class PackagesIT {
   /** Runs a script that must succeed, without the variables that name the test's Java. */
   private String shell(String script) {
     var process = ServerProcess.start(List.of("env", "-i", "PATH=/usr/bin:/bin", "DEB=" + Packages.deb(),
-        "TAR=" + Packages.tar(), "JDK=" + System.getProperty("java.home"), "bash", "-e", "-c", script), Map.of(), work);
+        "TAR=" + Packages.tar(), "STORE_DEB=" + Packages.storeDeb(Packages.HOST),
+        "STORE_TAR=" + Packages.storeTar(Packages.HOST),
+        "JDK=" + System.getProperty("java.home"), "bash", "-e", "-c", script), Map.of(), work);
     assertEquals(0, process.awaitExit(LIMIT), () -> script + "\n" + process.tail());
     return process.log().strip();
   }

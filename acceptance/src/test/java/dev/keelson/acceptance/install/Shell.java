@@ -26,6 +26,7 @@ record Shell(String name, List<String> prefix, Map<String, String> environment, 
       journalctl --no-pager -o cat -n 25 -u keelson-server
       journalctl --no-pager -o cat -n 25 -u keelson-agent
       journalctl --no-pager -o cat -n 25 -u keelson-upgrade
+      journalctl --no-pager -o cat -n 25 -u keelson-etcd
       grep -s 'level=[we]\\|leaked' /var/lib/keelson-agent/containerd.log | tail -n 25 | cut -c 1-400""";
 
   /** A shell in which these commands run before each script. */

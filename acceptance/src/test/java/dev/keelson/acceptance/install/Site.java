@@ -87,6 +87,12 @@ final class Site implements AutoCloseable {
     LOCAL.succeeds("cp -rp '%s' '%s'".formatted(Packages.caches(), share()));
   }
 
+  /** Makes the .deb and the archive keelson-etcd available in /mnt. */
+  void shareStorePackages() {
+    LOCAL.succeeds("cp '%s' '%s' '%s'"
+        .formatted(Packages.storeDeb(Packages.HOST), Packages.storeTar(Packages.HOST), share()));
+  }
+
   /** What an operator brings to machines without a network: packages, images and kubectl. Tests run as root. */
   private void fillShare() {
     LOCAL.succeeds("""

@@ -23,15 +23,6 @@ import java.util.zip.ZipFile;
 /** Builds the store as a container image, with the paths and ports of etcd's official image. */
 final class EtcdImage {
   private static final String HOME = "/usr/local/lib/keelson";
-  private static final List<String> PROGRAMS = List.of("etcd", "etcdctl", "etcdutl");
-
-  /** The jars to leave out are listed, so that a new dependency makes the image larger instead of breaking it. */
-  private static final Pattern NOT_FOR_THE_STORE = Pattern.compile("("
-      + "keelson-(agent|apiserver|cel|controllers|cri|images|localcluster|model|operations"
-      + "|orchestrator|scheduler|setup)"
-      + "|cel|common|compiler|protobuf|runtime|v1alpha1|antlr4-runtime|auto-value-annotations|re2j|threeten-extra"
-      + "|jffi|jnr-[a-z0-9]+|asm(-[a-z]+)?|dnsjava|commons-(codec|compress|io|lang3)"
-      + ")-[0-9].*\\.jar");
 
   /** The parts of a full JDK that a server does not use. The desktop libraries would pull in dozens of others. */
   private static final Pattern NOT_FOR_SERVERS = Pattern.compile("src\\.zip|ct\\.sym|classes_nocoops.*|lib("
@@ -51,10 +42,6 @@ final class EtcdImage {
     this.tree = tree.toRealPath();
     this.javaHome = javaHome.toRealPath();
     this.scratch = scratch;
-  }
-
-  static boolean isForTheStore(String jar) {
-    return !NOT_FOR_THE_STORE.matcher(jar).matches();
   }
 
   static ImageSettings settings() {
@@ -116,26 +103,17 @@ final class EtcdImage {
 
   private RootDirectory store() throws IOException {
     var root = new RootDirectory();
-    for (var program : PROGRAMS) {
-      copy(root, tree.resolve("bin").resolve(program));
+    for (var program : StoreFiles.PROGRAMS) {
       root.link("/usr/local/bin/" + program, HOME + "/bin/" + program);
     }
     try (var wrapper = requireNonNull(EtcdImage.class.getResourceAsStream("etcd"))) {
       root.text("/usr/local/bin/etcd", RootDirectory.EXECUTABLE_MODE, new String(wrapper.readAllBytes(), UTF_8));
     }
-    for (var file : list(tree.resolve("lib"))) {
-      var name = file.getFileName().toString();
-      if (name.startsWith("netty-transport-native-epoll")) {
+    for (var file : StoreFiles.in(tree, target.architecture())) {
+      if (file.getFileName().toString().startsWith("netty-transport-native-epoll")) {
         unpackNatives(file, root);
       }
-      if (name.equals("java.sh") || (name.endsWith(".jar") && isForTheStore(name))) {
-        copy(root, file);
-      }
-    }
-    for (var file : list(tree.resolve("lib/native"))) {
-      if (isForTheTarget(file.getFileName().toString())) {
-        copy(root, file);
-      }
+      copy(root, file);
     }
     for (var notices : Stream.of("LICENSE", "share/doc").map(tree::resolve).filter(Files::exists).toList()) {
       copy(root, notices);
@@ -148,7 +126,7 @@ final class EtcdImage {
     try (var zip = new ZipFile(jar.toFile())) {
       for (var entry : zip.stream().toList()) {
         var name = entry.getName().substring(entry.getName().lastIndexOf('/') + 1);
-        if (name.endsWith(".so") && isForTheTarget(name)) {
+        if (name.endsWith(".so") && StoreFiles.isFor(target.architecture(), name)) {
           try (var content = zip.getInputStream(entry)) {
             Files.copy(content, scratch.file(name));
           }
@@ -158,22 +136,7 @@ final class EtcdImage {
     }
   }
 
-  /** Libraries spell architectures in several ways; RocksDB's "linux64" is x86-64. */
-  private boolean isForTheTarget(String name) {
-    return name.matches(switch (target.architecture()) {
-      case "amd64" -> ".*(x86_64|linux64).*";
-      case "arm64" -> ".*aarch_?64.*";
-      default -> ".*" + target.architecture() + ".*";
-    });
-  }
-
   private void copy(RootDirectory root, Path file) throws IOException {
     root.copy(HOME + "/" + tree.relativize(file), file);
-  }
-
-  private static List<Path> list(Path directory) throws IOException {
-    try (var files = Files.list(directory)) {
-      return files.toList();
-    }
   }
 }

@@ -6,7 +6,9 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -24,6 +26,7 @@ final class Contents {
   private String jarVersion = "";
   private String runtimeArch = "";
   private String installer = "";
+  private final Set<String> launchers = new HashSet<>();
 
   void addCompressed(InputStream gzip) throws IOException {
     try {
@@ -47,6 +50,8 @@ final class Contents {
         installer = name;
       } else if (name.endsWith("runtime/bin/java")) {
         runtimeArch = architecture(HexFormat.of().formatHex(tar.readNBytes(ELF_HEADER_BYTES)));
+      } else if (name.matches("([^/]+/)?bin/(etcd|keelson)")) {
+        launchers.add(name);
       } else if (jar.matches()) {
         home = jar.group(1);
         jarVersion = jar.group(2);
@@ -80,6 +85,11 @@ final class Contents {
 
   String runtimeArch() {
     return runtimeArch;
+  }
+
+  /** Whether this is the .deb or the archive keelson-etcd. */
+  boolean isStoreAlone() {
+    return field("Package").equals("keelson-etcd") || launchers.equals(Set.of(home + "bin/etcd"));
   }
 
   boolean hasInstaller() {

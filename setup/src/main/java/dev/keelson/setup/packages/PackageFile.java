@@ -57,6 +57,7 @@ public record PackageFile(Path file, PackageKind kind, String version, String ar
     if (!hasData) {
       throw new IOException("it ends before its files");
     }
+    refuseStoreAlone(file, contents);
     if (!contents.field("Package").equals("keelson")) {
       throw notKeelson(file, "its name is \"" + contents.field("Package") + "\"");
     }
@@ -86,6 +87,7 @@ public record PackageFile(Path file, PackageKind kind, String version, String ar
   private static PackageFile readArchive(Path file, InputStream in) throws IOException {
     var contents = new Contents();
     contents.addCompressed(in);
+    refuseStoreAlone(file, contents);
     if (contents.jarVersion().isEmpty() || !contents.hasInstaller()) {
       throw notKeelson(file, "it lacks install.sh or Keelson's libraries");
     }
@@ -104,6 +106,13 @@ public record PackageFile(Path file, PackageKind kind, String version, String ar
           + contents.runtimeArch() + "; download or build it again");
     }
     return new PackageFile(file, kind, version, arch, SharedFile.of(file));
+  }
+
+  private static void refuseStoreAlone(Path file, Contents contents) {
+    if (contents.isStoreAlone()) {
+      throw new UserError(file + " is the package keelson-etcd, which has only the store and cannot run a Kubernetes"
+          + " cluster; give keelson_VERSION_ARCH.deb or keelson_VERSION_ARCH.tar.gz");
+    }
   }
 
   private static UserError notKeelson(Path file, String cause) {

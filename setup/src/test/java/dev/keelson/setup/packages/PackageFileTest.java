@@ -21,9 +21,9 @@ final class PackageFileTest {
   private static final String BUILDERS = """
       umask 022
       home=root/usr/lib/keelson
-      mkdir -p $home/lib $home/runtime/bin root/DEBIAN
+      mkdir -p $home/bin $home/lib $home/runtime/bin root/DEBIAN
       seq 20000 >$home/lib/keelson-base-1.0.jar
-      touch $home/install.sh
+      touch $home/install.sh $home/bin/etcd $home/bin/keelson
       printf '\\177ELF..............\\267\\000' >$home/runtime/bin/java
       archive() { mv $home $1; tar -czf package $1; }
       deb() {
@@ -69,6 +69,8 @@ final class PackageFileTest {
       touch package,                                     neither a .deb nor a .tar.gz
       deb other arm64 gzip,                              is not a package of Keelson
       rm $home/install.sh; archive keelson,              is not a package of Keelson
+      deb keelson-etcd arm64 gzip,                       has only the store
+      rm $home/bin/keelson; archive renamed,             has only the store
       deb keelson amd64 gzip,                            its Java runtime is for arm64
       deb keelson arm64 gzip; damage,                    is damaged
       deb keelson arm64 xz; damage,                      is damaged

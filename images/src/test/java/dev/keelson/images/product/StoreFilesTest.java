@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-final class EtcdImageTest {
+final class StoreFilesTest {
   @Test
-  void it_has_the_grpc_client_of_the_proxy_and_of_discovery_but_not_the_orchestrator() {
+  void the_store_has_the_grpc_client_of_the_proxy_and_of_discovery_but_not_the_orchestrator() {
     var client = List.of("grpc-core", "grpc-netty", "grpc-util", "gson", "perfmark-api", "netty-handler-proxy");
     assertEquals(client, Stream.concat(client.stream(), Stream.of("keelson-apiserver", "keelson-cel", "cel"))
-        .filter(name -> EtcdImage.isForTheStore(name + "-1.0.jar")).toList());
+        .filter(name -> StoreFiles.isNeeded(name + "-1.0.jar")).toList());
   }
 }
