@@ -18,13 +18,13 @@ suites_covering() {
     docs/operate/upgrades.md) echo install upgrade ;;
     docs/start/docker.md) echo sites ;;
     docs/operate/backups.md | docs/operate/restore.md | docs/operate/support-bundle.md) echo install ;;
-    docs/store/members.md | docs/store/recovery.md | docs/store/security.md) echo store ;;
+    docs/store/README.md | docs/store/members.md | docs/store/recovery.md | docs/store/security.md) echo install ;;
     docs/reference/kubernetes-resources.md) echo api ;;
     examples/*) echo tutorials ;;
     docs/* | *.md) ;; # the core checks the other generated pages
     conformance/*) echo conformance ;;
     store/* | raft/* | api/*) echo store api failover arm conformance ;;
-    etcdctl-compat/* | etcdutl/*) echo store tutorials ;;
+    etcdctl-compat/* | etcdutl/*) echo store install tutorials ;;
     orchestrator/generator/*/tables/*) ;; # its output is committed
     orchestrator/controllers/* | orchestrator/scheduler/*) echo api nodes tutorials failover volumes conformance ;;
     orchestrator/* | agent/*) echo api nodes install tutorials console failover volumes upgrade sites conformance ;;

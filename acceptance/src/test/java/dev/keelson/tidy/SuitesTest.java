@@ -61,7 +61,7 @@ final class SuitesTest {
       "docs/start/console.md, ''",
       "docs/start/install.md, install",
       "docs/operate/restore.md, install",
-      "docs/store/recovery.md, store",
+      "docs/store/recovery.md, install",
       "docs/reference/kubernetes-resources.md, api",
       "docs/reference/flags.md, ''",
       "docs/reference/metrics.md, ''",
@@ -95,7 +95,7 @@ final class SuitesTest {
   @CsvSource({
       "agent/src/main/java/fencing/Guard.java, failover",
       "agent/src/main/java/volume/A.java console/a README.md, console volumes",
-      "etcdutl/A.java, store tutorials",
+      "etcdutl/A.java, store install tutorials",
       "orchestrator/apiserver/src/main/java/A.java, api conformance",
       "README.md, " + ALL})
   void ci_picks_among_the_suites_that_the_newest_commits_affect(String files, String suites) throws IOException {

@@ -21,11 +21,13 @@ import java.util.regex.Pattern;
 final class Manual {
   private static final Pattern SECTION = Pattern.compile("(?ms)^##+ (.*?)$(.*?)(?=^##|\\z)");
   private static final Pattern COMMANDS = Pattern.compile("(?ms)^```sh\n(.*?)^```$");
+  private static final Pattern PLACE = Pattern.compile("On ([^.:]+):\\s*\\z");
   private static final Pattern SERVER_LINE = Pattern.compile("(?m)sudo keelson join --as=server (\\S+)@\\S+$");
   private static final Pattern NODE_LINE = Pattern.compile("(?m)sudo keelson join ([^-\\s]\\S+)@\\S+$");
 
   private final List<String> pages;
   private final Map<String, String> blocks = new LinkedHashMap<>();
+  private final Map<String, String> places = new HashMap<>();
   private final Map<String, String> values = new HashMap<>();
   private final Set<String> unplayed = new TreeSet<>();
 
@@ -37,7 +39,11 @@ final class Manual {
     return new Manual(List.of("start/install.md"));
   }
 
-  /** The procedures for a cluster. {@code RunbookIT} plays those for the store alone. */
+  static Manual store() {
+    return new Manual(List.of("store/README.md", "store/members.md", "store/recovery.md", "store/security.md"));
+  }
+
+  /** The procedures for a cluster. */
   static Manual operations() {
     return new Manual(List.of("operate/cluster.md", "operate/backups.md", "operate/restore.md",
         "operate/upgrades.md", "operate/support-bundle.md"));
@@ -52,6 +58,10 @@ final class Manual {
           for (int i = 0; i < found.size(); i++) {
             var name = section.group(1) + (i == 0 ? "" : " " + (i + 1));
             assertNull(blocks.put(name, found.get(i).group(1)), page + " repeats the heading " + name);
+            var place = PLACE.matcher(section.group(2).substring(0, found.get(i).start()));
+            if (place.find()) {
+              places.put(name, place.group(1));
+            }
           }
         }
       }
@@ -82,6 +92,11 @@ final class Manual {
       unplayed.remove(block);
     }
     return "cd /root; cp -sn /mnt/*.* . || true\n" + commands;
+  }
+
+  /** Where the page says to run a block: {@code m1 and m2} if it follows "On m1 and m2:". */
+  String place(String block) {
+    return requireNonNull(places.get(block), () -> pages + " do not say where to run \"" + block + "\"");
   }
 
   /** Takes the tokens from what {@code keelson init} has printed. */
