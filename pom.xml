@@ -53,8 +53,8 @@
 
   <!-- Why these versions: docs/decisions/0002-dependencies.md. -->
   <properties>
-    <!-- The only place with Keelson's version. Programs and packages show it without -SNAPSHOT. -->
-    <revision>0.2.0</revision>
+    <!-- The only place with Keelson's version. Programs and packages show -SNAPSHOT as ~SNAPSHOT. -->
+    <revision>0.3.0-SNAPSHOT</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>

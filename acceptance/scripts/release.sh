@@ -49,6 +49,14 @@ if [ ! -f "$jar" ]; then
     sed -Ei '/^import dev.keelson.agent|AgentClasses/d; s/(Agent|Token|Hollow)Command\.class,?//g' \
       dist/src/main/java/dev/keelson/dist/Main.java
   fi
+  # Since 0.2.0, the typed views of Kubernetes' objects are generated from the schema tables.
+  if [ -d orchestrator/generator ]; then
+    mapfile -t tables < <(for table in enumerations kube-schema unserved-types; do
+      find orchestrator/model -name $table.tsv
+    done)
+    "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$home/lib/*" \
+      "$(find orchestrator/generator -name GenerateViews.java)" "$PWD/views/src/main/java" "${tables[@]}"
+  fi
   # Besides the two programs, the classes that only META-INF/services names.
   mapfile -t roots < <(find . -path '*/dist/Main.java' -o -path '*/api/etcd/Main.java' \
     -o -name QuietStart.java -o -name LogMetrics.java -o -name ApiAddress.java)
@@ -58,4 +66,6 @@ if [ ! -f "$jar" ]; then
   "$JAVA_HOME/bin/jar" -J-XX:TieredStopAtLevel=1 --create --no-compress --file "$work/release.jar" -C ../classes .
   mv "$work/release.jar" "$jar"
 fi
-cp "$jar" "$home/lib/keelson-release.jar"
+# The programs read their version from this name. The commits before 0.2.0 have no release version in their pom.xml.
+version=$(git -C "$checkout" show "$commit:pom.xml" | sed -n 's,.*<revision>\([0-9.]*\)</revision>.*,\1,p')
+cp "$jar" "$home/lib/keelson-${version:+base-}${version:-release}.jar"

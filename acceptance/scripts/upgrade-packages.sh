@@ -50,7 +50,7 @@ write_debs() {
 
 write_release() {
   local jar old
-  old=$(dpkg-deb --field "$deb" Version)
+  old=$(dpkg-deb --field "$deb" Version | tr '~' -) # as in the names of the jars
   dpkg-deb --raw-extract "$deb" tree
   rm tree/DEBIAN/md5sums
   set_field Version "$version"

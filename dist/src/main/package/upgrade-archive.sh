@@ -3,7 +3,8 @@
 
 installed_version() {
   get "$home/lib/package-version" ||
-    find "$home/lib" -maxdepth 1 -name 'keelson-base-*.jar' | sed 's/.*keelson-base-//; s/\(-SNAPSHOT\)\?\.jar$//'
+    find "$home/lib" -maxdepth 1 -name 'keelson-base-*.jar' |
+    sed 's/.*keelson-base-//; s/\.jar$//; s/-SNAPSHOT$/~SNAPSHOT/'
 }
 
 obstacle() {

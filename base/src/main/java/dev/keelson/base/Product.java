@@ -8,11 +8,11 @@ public final class Product {
   public static final String MAIN_CLASS = "dev.keelson.dist.Main";
 
   /** Maven names each jar after the property {@code revision} of the root pom.xml, as the packages are named. */
-  private static final Pattern JAR = Pattern.compile("/keelson-base-([^/]+?)(-SNAPSHOT)?\\.jar!/");
+  private static final Pattern JAR = Pattern.compile("/keelson-base-([^/]+)\\.jar!/");
 
   private Product() {}
 
-  /** Returns a version such as {@code 1.2.3}, or {@code unknown} if the classes are not in a jar. */
+  /** Returns a version such as {@code 1.2.3} or {@code 1.2.4~SNAPSHOT}; {@code unknown} outside a jar. */
   public static String version() {
     // A class from the AOT cache has no usable code source, so this uses the URL of the resource.
     return versionOf(String.valueOf(Product.class.getResource("Product.class")));
@@ -20,7 +20,15 @@ public final class Product {
 
   static String versionOf(String location) {
     var jar = JAR.matcher(location);
-    return jar.find() ? jar.group(1) : "unknown";
+    return jar.find() ? packageVersion(jar.group(1)) : "unknown";
+  }
+
+  /**
+   * Converts the version in a jar's name or a kubelet version to that of the packages. To dpkg and {@code keelson
+   * upgrade}, a snapshot is older than its release with a tilde, but newer with a hyphen.
+   */
+  public static String packageVersion(String version) {
+    return version.replaceFirst("-SNAPSHOT$", "~SNAPSHOT");
   }
 
   /** Returns the architecture as Go, Kubernetes and OCI images name it: {@code amd64}, {@code arm64}. */

@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Test;
 final class ProductTest {
   @Test
   void the_version_is_that_of_the_jar_wherever_it_is() {
-    assertEquals("1.2.3", Product.versionOf("jar:file:/keelson-base-9/keelson-base-1.2.3-SNAPSHOT.jar!/P.class"));
+    assertEquals("1.2.3", Product.versionOf("jar:file:/keelson-base-9/keelson-base-1.2.3.jar!/P.class"));
+    assertEquals("1.2.3~SNAPSHOT", Product.versionOf("jar:file:/lib/keelson-base-1.2.3-SNAPSHOT.jar!/P.class"));
     assertEquals("1.2.3-rc1", Product.versionOf("jar:file:/a%20b/lib/keelson-base-1.2.3-rc1.jar!/P.class"));
     assertEquals("unknown", Product.versionOf("file:/keelson/base/target/classes/P.class"));
   }

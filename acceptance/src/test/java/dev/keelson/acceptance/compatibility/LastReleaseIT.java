@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The data, the history and a backup of the last release open whole. {@link ReleasesIT} upgrades under load. */
 @Tag("core")
 final class LastReleaseIT {
-  private static final String COMMIT = "d8067c05";
+  private static final String COMMIT = "bef43aed0";
 
   @TempDir
   private Path home;

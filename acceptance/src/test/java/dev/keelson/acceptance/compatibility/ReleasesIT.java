@@ -50,6 +50,7 @@ final class ReleasesIT {
   private static final String FIRST = "0d0422f";
   private static final String SECOND = "8c994a69";
   private static final String THIRD = "d8067c05";
+  private static final String FOURTH = "bef43aed0"; // 0.2.0
   private static final String NEWER_DATA = "written in another format .*keelson-data-format 3";
 
   private final Map<String, Release> releases = new HashMap<>();
@@ -57,7 +58,7 @@ final class ReleasesIT {
   @BeforeAll
   @Timeout(1_800)
   void build(@TempDir Path directory) {
-    releases.putAll(Stream.of(FIRST, SECOND, THIRD).parallel()
+    releases.putAll(Stream.of(FIRST, SECOND, THIRD, FOURTH).parallel()
         .collect(Collectors.toMap(commit -> commit, commit -> Release.build(commit, directory))));
   }
 
@@ -209,10 +210,12 @@ final class ReleasesIT {
     }
   }
 
-  /** The third release reads format 3, so servers can return to it also after that format is in use. */
-  @Test
-  void servers_with_encrypted_secrets_go_forward_and_back_without_a_lost_request(@TempDir Path home) throws Exception {
-    var release = requireNonNull(releases.get(THIRD)).keelson();
+  /** These releases read format 3, so servers can return to them also after that format is in use. */
+  @ParameterizedTest
+  @ValueSource(strings = {THIRD, FOURTH})
+  void servers_with_encrypted_secrets_go_forward_and_back_without_a_lost_request(String commit, @TempDir Path home)
+      throws Exception {
+    var release = requireNonNull(releases.get(commit)).keelson();
     try (var servers = new Servers(home)) {
       servers.start(release);
       var encrypted = servers.get(0).administer(release, "secrets", "rotate", "--timeout=3m");

@@ -23,7 +23,7 @@ final class DockerHost {
   }
 
   String commands(String block) {
-    return manual.commands(block).replace("VERSION", Packages.version());
+    return manual.commands(block).replace("VERSION", Packages.imageTag());
   }
 
   void play(String block) {

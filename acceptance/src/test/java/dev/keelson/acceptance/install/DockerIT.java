@@ -129,7 +129,7 @@ final class DockerIT {
   }
 
   private static String run(String options, String arguments) {
-    return "docker run --rm --pull never %s keelson.dev/node:%s %s".formatted(options, Packages.version(), arguments);
+    return "docker run --rm --pull never %s keelson.dev/node:%s %s".formatted(options, Packages.imageTag(), arguments);
   }
 
   private static void awaitNewAddresses(String before, String containers) {

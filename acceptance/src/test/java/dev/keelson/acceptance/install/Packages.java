@@ -31,6 +31,11 @@ public final class Packages {
     return String.valueOf(deb().getFileName()).split("_", -1)[1];
   }
 
+  /** The version as the images have it, because a tag cannot contain a tilde. */
+  static String imageTag() {
+    return version().replace('~', '-');
+  }
+
   public static Path deb() {
     return deb(HOST);
   }

@@ -48,13 +48,14 @@ final class PackagesIT {
   @Test
   void names_have_the_version_of_the_pom_and_sizes_are_within_the_limit() throws IOException {
     var pom = Files.readString(Packages.deb().resolve("../../../../pom.xml").normalize());
-    var version = pom.replaceFirst("(?s).*<revision>(.*?)(-SNAPSHOT)?</revision>.*", "$1");
+    var version = pom.replaceFirst("(?s).*<revision>(.*?)</revision>.*", "$1").replace("-SNAPSHOT", "~SNAPSHOT");
     var name = "keelson_" + version + "_" + Product.architecture();
     assertEquals(name + ".deb", Packages.deb().getFileName().toString());
     assertEquals(name + ".tar.gz", Packages.tar().getFileName().toString());
     assertEquals("keelson\n" + version + "\n" + Product.architecture(),
         shell("for field in Package Version Architecture; do dpkg-deb --field \"$DEB\" $field; done"));
     assertTrue(shell("deb/usr/bin/keelson --version").startsWith("keelson " + version + ","));
+    shell("dpkg --compare-versions %s le %s".formatted(version, version.replace("~SNAPSHOT", "")));
     assertTrue(Files.size(Packages.deb()) <= BYTES_MAX && Files.size(Packages.tar()) <= BYTES_MAX);
   }
 
@@ -161,7 +162,7 @@ final class PackagesIT {
   void the_list_of_components_has_every_jar_the_libraries_of_the_console_and_java() throws IOException {
     var bill = new ObjectMapper().readTree(Packages.billOfMaterials().toFile());
     assertEquals("CycloneDX", bill.path("bomFormat").asText());
-    assertEquals(Packages.version(), bill.at("/metadata/component/version").asText().replace("-SNAPSHOT", ""));
+    assertEquals(Packages.version(), Product.packageVersion(bill.at("/metadata/component/version").asText()));
     var listed = bill.path("components").valueStream()
         .map(component -> component.path("name").asText() + "-" + component.path("version").asText()).toList();
     // Three of BouncyCastle's jars are packed as one, and keelson-dist is the subject of the list.

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *     kube-scheduler in the same directory
  */
 public record Contestant(ServerProgram store, Path etcdctl, Optional<ServerProgram> server, boolean isKeelson) {
-  private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+(-SNAPSHOT)?");
+  private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+([-~]SNAPSHOT)?");
 
   /** Finds Keelson's programs in the directory that contains {@code program}. */
   public static Contestant keelson(String name, Path program) {

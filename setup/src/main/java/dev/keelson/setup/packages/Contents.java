@@ -2,6 +2,7 @@ package dev.keelson.setup.packages;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.keelson.base.Product;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +16,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /** Collects what identifies a package from its tar streams. What was not found is empty. */
 final class Contents {
-  private static final Pattern BASE_JAR = Pattern.compile("(|.*/)lib/keelson-base-([^/]+?)(-SNAPSHOT)?\\.jar");
+  private static final Pattern BASE_JAR = Pattern.compile("(|.*/)lib/keelson-base-([^/]+)\\.jar");
   private static final int BUFFER_BYTES = 64 << 10;
   private static final int CONTROL_BYTES_MAX = 64 << 10;
   /** The length of an ELF header up to the end of the field e_machine. */
@@ -54,7 +55,7 @@ final class Contents {
         launchers.add(name);
       } else if (jar.matches()) {
         home = jar.group(1);
-        jarVersion = jar.group(2);
+        jarVersion = Product.packageVersion(jar.group(2));
       }
       tar.transferTo(OutputStream.nullOutputStream());
     }

@@ -55,6 +55,8 @@ final class PackageFileTest {
       deb keelson arm64 none,      DEB,     2.0
       archive ./keelson_3.0_arm64, ARCHIVE, 3.0
       archive renamed,             ARCHIVE, 1.0
+      archive keelson_3.0~SNAPSHOT_arm64, ARCHIVE, 3.0~SNAPSHOT
+      mv $home/lib/*.jar $home/lib/keelson-base-1.0-SNAPSHOT.jar; archive renamed, ARCHIVE, 1.0~SNAPSHOT
       """)
   void a_package_is_identified_by_its_content(String commands, PackageKind kind, String version) throws Exception {
     var file = build(commands);

@@ -141,6 +141,13 @@ final class ReportTest {
     assertEquals("Versions:      all 1.0; data format 3", versionsLine());
   }
 
+  @Test
+  void an_agent_of_a_snapshot_has_the_version_of_its_package() {
+    at("0/report").put("format", 3);
+    report.addNodes(List.of(agent("v1.36.0+keelson.1.1-SNAPSHOT", "containerd://1.6")));
+    assertEquals("Versions:      mixed: servers 1.0 (3); agents 1.1~SNAPSHOT (1); data format 3", versionsLine());
+  }
+
   private static Node agent(String kubelet, String runtime) {
     var node = node("n", "True").tree();
     node.withObject("/status/nodeInfo").put("kubeletVersion", kubelet).put("containerRuntimeVersion", runtime);

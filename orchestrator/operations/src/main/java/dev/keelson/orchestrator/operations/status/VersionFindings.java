@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.operations.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.Product;
 import dev.keelson.orchestrator.object.KubeletNodes;
 import dev.keelson.orchestrator.types.core.v1.NodeSystemInfo;
 import java.util.Map;
@@ -20,7 +21,7 @@ public final class VersionFindings implements StatusSection {
   /** The release of a node's agent; empty for hollow nodes and for other kubelets. */
   public static Optional<String> ofAgent(NodeSystemInfo nodeInfo) {
     var agent = AGENT.matcher(nodeInfo.kubeletVersion());
-    return agent.matches() ? Optional.of(agent.group(1))
+    return agent.matches() ? Optional.of(Product.packageVersion(agent.group(1)))
         : Optional.of(EARLIER).filter(_ -> KubeletNodes.isEarlierAgent(nodeInfo));
   }
 
