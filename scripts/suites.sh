@@ -20,7 +20,7 @@ suites_covering() {
     docs/operate/backups.md | docs/operate/restore.md | docs/operate/support-bundle.md) echo install ;;
     docs/store/README.md | docs/store/members.md | docs/store/recovery.md | docs/store/security.md) echo install ;;
     docs/reference/kubernetes-resources.md) echo api ;;
-    examples/*) echo tutorials ;;
+    docs/start/tour.md | examples/*) echo tutorials ;;
     docs/* | *.md) ;; # the core checks the other generated pages
     conformance/*) echo conformance ;;
     store/* | raft/* | api/*) echo store api failover arm conformance ;;

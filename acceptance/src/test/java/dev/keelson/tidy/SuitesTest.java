@@ -65,6 +65,7 @@ final class SuitesTest {
       "docs/reference/kubernetes-resources.md, api",
       "docs/reference/flags.md, ''",
       "docs/reference/metrics.md, ''",
+      "docs/start/tour.md, tutorials",
       "examples/canary/README.md, tutorials",
       "acceptance/src/test/java/dev/keelson/acceptance/agents/PodsIT.java, nodes",
       "acceptance/src/test/java/DeletedIT.java, ''",

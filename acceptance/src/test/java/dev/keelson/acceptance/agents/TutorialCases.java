@@ -27,7 +27,7 @@ abstract class TutorialCases {
       "env KEELSON_JAVA_HOME=" + System.getProperty("java.home") + " dist/target/keelson/bin/keelson lab";
 
   /** The tutorials use the namespace default. Pods of other tests would also all start again with the nodes. */
-  private static final String CLEAR = "kubectl delete deployments,statefulsets,daemonsets,cronjobs,jobs,pods --all"
+  static final String CLEAR = "kubectl delete deployments,statefulsets,daemonsets,cronjobs,jobs,pods --all"
       + " --cascade=foreground --grace-period=1 && kubectl delete networkpolicies --all"
       + " && kubectl delete services --field-selector metadata.name!=kubernetes";
 

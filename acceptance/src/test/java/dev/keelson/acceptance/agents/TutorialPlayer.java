@@ -25,8 +25,8 @@ final class TutorialPlayer implements AutoCloseable {
   static final String IN_NODE = "in the node";
   static final String IN_ETCD = "in the etcd container";
 
+  static final String INTERRUPTED = "until interrupted";
   private static final String IN_TERMINAL = "in a terminal";
-  private static final String INTERRUPTED = "until interrupted";
   private static final String IN_BACKGROUND = "in the background";
   private static final String CGROUP_V1 = "with cgroup v1";
   private static final String CGROUP_V2 = "with cgroup v2";

@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 
-/** What learners type: the commands of the local cluster, the examples and the tutorials. */
+/** What learners type: the commands of the local cluster, the examples, the tour and the tutorials. */
 @Tag("tutorials")
 final class TutorialsIT extends OnThreeNodes {
   @Nested
@@ -33,6 +33,14 @@ final class TutorialsIT extends OnThreeNodes {
 
   @Nested
   @Order(4)
+  final class Tour extends TourCases {
+    Tour() {
+      super(cluster);
+    }
+  }
+
+  @Nested
+  @Order(5)
   final class Tutorials extends TutorialCases {
     Tutorials() {
       super(cluster);
