@@ -3,7 +3,8 @@
  * everything to disk, and names damaged files. Also records how far the log is applied, and copies a log.
  *
  * <p>Start at {@link dev.keelson.raft.disk.LogFiles}. During the start, the starting thread has exclusive access to the
- * files. Later they belong to Ratis, and this package only forces directory entries to disk.
+ * files. Later they belong to Ratis. This package then only forces directory entries to disk, and rewrites the
+ * configuration file on the thread that applies entries.
  *
  * <p>Must not know: who leads, what a command means.
  */

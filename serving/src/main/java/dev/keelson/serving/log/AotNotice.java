@@ -13,7 +13,7 @@ final class AotNotice {
 
   static void logOnce() {
     if (!LOGGED.getAndSet(true)) {
-      // Java that is given a cache shares no other classes, so "sharing" means that it has accepted the cache.
+      // A JVM that is given a cache does not fall back to its default archive, so "sharing" means that it uses ours.
       boolean accepted = System.getProperty("java.vm.info", "").contains("sharing");
       text(System.getProperty("keelson.aot", ""), accepted)
           .ifPresent(text -> LoggerFactory.getLogger(AotNotice.class).info("{}", text));

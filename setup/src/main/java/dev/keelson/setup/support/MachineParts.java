@@ -55,7 +55,7 @@ final class MachineParts {
     parts.add(part(commands, "system", "cat /etc/os-release /proc/version /proc/uptime /proc/loadavg /proc/meminfo",
         List.of()));
     parts.add(part(commands, "disks", "df --output=source,fstype,size,avail,pcent,ipcent,target -h /", data));
-    // Without sizes, which a dead server would block, and without options, which can contain passwords.
+    // No sizes, because reading them blocks if an NFS server is dead. No options, because they can contain passwords.
     parts.add(part(commands, "mounts", "findmnt --kernel --list --notruncate --output=TARGET,FSTYPE,PROPAGATION",
         List.of()));
     parts.add(part(commands, "addresses", "ip address", List.of()));

@@ -3,9 +3,11 @@ package dev.keelson.store.mvcc;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges the current versions that are old enough with superseded versions, in key order. No key is in both.
+ * Lists the keys as they were at a past revision, in key order. A key that has not changed since then comes from the
+ * current versions, and any other key from the superseded versions.
  *
- * <p>Neither side searches ahead of the other: if it had nothing to contribute, each page would read it to the end.
+ * <p>Each source is read only as far as the other one. Otherwise, a source without a matching key would be read to its
+ * end for every page.
  */
 final class MergedVersions implements Versions {
   private final CurrentVersions current;

@@ -18,7 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The registry of v2 discovery: a directory in the v2 keys of another etcd. */
+/** The registry of v2 discovery: a directory in the v2 keys of another etcd. Calls block the starting thread. */
 record DiscoveryV2Keys(URI directory, Proxy proxy) implements DiscoveryRegistry {
   private static final int INDEX_CLEARED = 401;
   /** Not one of etcd's error codes: the response is not from the v2 keys API. */

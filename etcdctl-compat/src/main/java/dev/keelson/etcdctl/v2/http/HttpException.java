@@ -1,6 +1,6 @@
 package dev.keelson.etcdctl.v2.http;
 
-/** The request got no response; the message is Go's. */
+/** The request got no response; the message has the wording of the original etcdctl. */
 public final class HttpException extends Exception {
   /** The cause of the failure. */
   public enum Kind {

@@ -59,7 +59,7 @@ public final class ServiceRanges {
     return configured.stream().map(range -> range.network().toString()).toList();
   }
 
-  /** The Service {@code kubernetes} gets its address also if no ServiceCIDR is ready: pods need it to reach the API. */
+  /** Whether this is the address of the Service {@code kubernetes}, which pods need even if no ServiceCIDR is ready. */
   boolean isFirst(String address) {
     return configured.getFirst().first().equals(address);
   }
@@ -69,8 +69,8 @@ public final class ServiceRanges {
   }
 
   /**
-   * Returns the ranges of a family that new Services may use, the flag's range first. The flag counts in place of the
-   * spec of the default ServiceCIDR, so a server works before that object is created or updated.
+   * Returns the ranges of a family that new Services may use, the flag's range first. The default ServiceCIDR's
+   * ranges are read from the flag, so that a server works before that object is created or updated.
    */
   List<AddressRange> ready(IPFamily family, boolean fresh) {
     var ranges = new ArrayList<>(configured);

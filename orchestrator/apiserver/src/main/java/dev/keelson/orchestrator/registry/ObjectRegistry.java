@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 
 /**
- * The stored objects of one resource. Callers own the trees that they pass in or get. The result of a write shares the
- * frozen parts of its argument.
+ * The stored objects of one resource. Callers own the trees that they pass in or get. The result of a write is a copy
+ * of its argument, except for immutable subtrees, which both share.
  */
 public interface ObjectRegistry {
   /** Reads an object with a linearizable read. {@code namespace} is empty for cluster scope. */
@@ -13,7 +13,7 @@ public interface ObjectRegistry {
 
   /**
    * Returns the cached version, without a request to the store. It is immutable and may be outdated, so use it only as
-   * the old version of a write, which then fails.
+   * the old version of a write. That write fails if the version is outdated.
    */
   default Optional<ObjectNode> cached(String namespace, String name) {
     return Optional.empty();

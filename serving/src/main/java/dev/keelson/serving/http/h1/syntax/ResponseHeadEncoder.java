@@ -8,7 +8,7 @@ import java.util.Arrays;
 
 /** Writes the head of a response, followed by its body if that is short. Only one event loop uses an instance. */
 public final class ResponseHeadEncoder {
-  /** Most heads of etcd have some 400 bytes. */
+  /** Enough for the status line and headers of most of etcd's responses, which take about 400 bytes. */
   private static final int INITIAL_BYTES = 512;
 
   private static final int NUMBER_BYTES_MAX = 10;
