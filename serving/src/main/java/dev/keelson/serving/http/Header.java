@@ -18,7 +18,7 @@ public final class Header {
   public Header(String name, String value) {
     this.name = name;
     this.value = value;
-    this.line = ResponseHeadEncoder.line(name, value);
+    this.line = ResponseHeadEncoder.encodeLine(name, value);
   }
 
   public static boolean isValidName(String text) {

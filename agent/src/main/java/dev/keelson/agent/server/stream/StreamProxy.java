@@ -15,7 +15,7 @@ import java.util.Locale;
 /** Connects a client to the streaming server of the runtime. Returns when the connection has ended. */
 public final class StreamProxy {
   /** WebSockets whose channels can be closed one by one, so that standard input ends; no runtime supports them. */
-  private static final String CHANNELS = "v5.channel.k8s.io";
+  private static final String WITH_HALF_CLOSE = "v5.channel.k8s.io";
 
   /** The first protocol in which every process ends with a status, also a successful one. */
   private static final String WITH_STATUS = "v4.channel.k8s.io";
@@ -41,9 +41,11 @@ public final class StreamProxy {
   }
 
   /** Proxies an exec or attach. */
-  public static void toProcess(HttpCall call, URI url, StreamOptions ends) throws IOException, InterruptedException {
-    if (offers(call, CHANNELS)) {
-      translate(call, url, CHANNELS, WITH_STATUS, (socket, runtime) -> new Channels(socket, runtime, ends).run());
+  public static void toProcess(HttpCall call, URI url, StreamOptions streams)
+      throws IOException, InterruptedException {
+    if (offers(call, WITH_HALF_CLOSE)) {
+      translate(call, url, WITH_HALF_CLOSE, WITH_STATUS,
+          (socket, runtime) -> new Channels(socket, runtime, streams).run());
     } else {
       passThrough(call, url, true);
     }

@@ -27,8 +27,8 @@ final class Evictions {
   }
 
   void execute(PreemptionPlan.Evict plan, Pod preemptor) {
-    for (var preemptionEnded : plan.preemptionEnded()) {
-      reporter.clearNomination(key(preemptionEnded.id()));
+    for (var nominee : plan.displaced()) {
+      reporter.clearNomination(key(nominee.id()));
     }
     for (var victim : plan.victims()) {
       pods.get(key(victim.id())).filter(pod -> pod.uid().equals(victim.uid()))

@@ -284,7 +284,7 @@ final class SchedulingCycle implements AutoCloseable {
     switch (plan) {
       case PreemptionPlan.Evict evict -> {
         state.nominate(pod, evict.node());
-        evict.preemptionEnded().forEach(other -> state.withdrawNomination(other.uid()));
+        evict.displaced().forEach(other -> state.withdrawNomination(other.uid()));
         report(object, diagnosis.text(), Optional.of(evict.node()));
         asyncRequests.send(() -> evictions.execute(evict, object));
       }

@@ -85,10 +85,10 @@ public final class WhyRoutes {
   }
 
   /** Reads and validates two query parameters, which become segments of an API path. */
-  private static ObjectKey key(ApiCall call, String namespace, String name) {
-    var key = new ObjectKey(call.query().text(namespace), call.query().text(name));
-    check(namespace, Names.labelErrors(key.namespace()));
-    check(name, Names.subdomainErrors(key.name()));
+  private static ObjectKey key(ApiCall call, String namespaceParameter, String nameParameter) {
+    var key = new ObjectKey(call.query().text(namespaceParameter), call.query().text(nameParameter));
+    check(namespaceParameter, Names.labelErrors(key.namespace()));
+    check(nameParameter, Names.subdomainErrors(key.name()));
     return key;
   }
 

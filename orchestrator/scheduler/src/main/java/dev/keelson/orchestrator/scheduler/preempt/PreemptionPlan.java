@@ -8,12 +8,12 @@ public sealed interface PreemptionPlan {
   /**
    * These pods are evicted, then the pod fits.
    *
-   * @param preemptionEnded pods of lower priority that were nominated for the node
+   * @param displaced pods of lower priority that were nominated for the node
    */
-  record Evict(String node, List<PodInfo> victims, List<PodInfo> preemptionEnded) implements PreemptionPlan {
+  record Evict(String node, List<PodInfo> victims, List<PodInfo> displaced) implements PreemptionPlan {
     public Evict {
       victims = List.copyOf(victims);
-      preemptionEnded = List.copyOf(preemptionEnded);
+      displaced = List.copyOf(displaced);
     }
   }
 

@@ -17,9 +17,9 @@ public final class ResponseHeadEncoder {
   private static final byte[] LAST_CHUNK = ascii("\r\n0\r\n\r\n");
   private static final byte[] OK = statusLine(200);
 
-  private static final byte[] CLOSE = line("Connection", "close");
-  private static final byte[] KEEP_ALIVE = line("Connection", "keep-alive");
-  private static final byte[] CHUNKED = line("Transfer-Encoding", "chunked");
+  private static final byte[] CLOSE = encodeLine("Connection", "close");
+  private static final byte[] KEEP_ALIVE = encodeLine("Connection", "keep-alive");
+  private static final byte[] CHUNKED = encodeLine("Transfer-Encoding", "chunked");
 
   private byte[] bytes = new byte[INITIAL_BYTES];
   private int size;
@@ -33,7 +33,7 @@ public final class ResponseHeadEncoder {
   }
 
   /** A header line as it is sent. Throws IllegalArgumentException if it would be invalid. */
-  public static byte[] line(String name, String value) {
+  public static byte[] encodeLine(String name, String value) {
     var line = (name + ": " + value + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
     int colon = name.length();
     if (!Latin1.isToken(line, 0, colon) || !Latin1.isValue(line, colon, line.length - LINE_END.length)) {
@@ -47,7 +47,7 @@ public final class ResponseHeadEncoder {
     return Latin1.isToken(name, 0, name.length);
   }
 
-  /** Adds a line that {@link #line(String, String)} has encoded. */
+  /** Adds a line that {@link #encodeLine(String, String)} has encoded. */
   public ResponseHeadEncoder line(byte[] header) {
     put(header);
     return this;

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** Collects what a pod's spec requires. Optional references, and objects that every namespace gets, are left out. */
 final class Dependencies {
   static final String ROOT_CA = "kube-root-ca.crt";
-  static final String PULL_SECRET = "MissingPullSecret";
+  static final String MISSING_PULL_SECRET = "MissingPullSecret";
 
   private final String namespace;
   private final List<Dependency> all = new ArrayList<>();
@@ -41,7 +41,7 @@ final class Dependencies {
   static List<Dependency> toCreate(String namespace, PodSpec spec) {
     var needs = collect(namespace, spec);
     needs.add("MissingPriorityClass", PriorityClass.TYPE, "", spec.priorityClassName(), "priorityClassName");
-    spec.imagePullSecrets().forEach(each -> needs.add(PULL_SECRET, Secret.TYPE, namespace, each.name(),
+    spec.imagePullSecrets().forEach(each -> needs.add(MISSING_PULL_SECRET, Secret.TYPE, namespace, each.name(),
         "imagePullSecrets"));
     return needs.all;
   }

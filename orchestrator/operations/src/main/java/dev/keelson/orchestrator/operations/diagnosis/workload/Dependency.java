@@ -27,14 +27,14 @@ record Dependency(String code, ObjectType<?> type, Ref object, List<String> keys
     }
 
     Finding warning(Ref owner, String where) {
-      var effect = code.equals(Dependencies.PULL_SECRET) ? "private images cannot be pulled"
+      var effect = code.equals(Dependencies.MISSING_PULL_SECRET) ? "private images cannot be pulled"
           : "the next start will fail";
       return linked(Finding.warning(code, owner, fact + ", so " + effect + ".", remedy(where)));
     }
 
     /** Blames only the missing object, for a spec that is known to have worked and so is not the cause. */
     Finding blamedFor(Finding finding) {
-      return code.equals(Dependencies.PULL_SECRET) ? finding : new Finding(finding.problem(), finding.object(),
+      return code.equals(Dependencies.MISSING_PULL_SECRET) ? finding : new Finding(finding.problem(), finding.object(),
           finding.timing(), finding.look(), finding.related(), List.of(object), finding.roots());
     }
 

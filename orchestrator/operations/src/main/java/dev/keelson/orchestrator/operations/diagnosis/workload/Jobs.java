@@ -55,7 +55,7 @@ final class Jobs {
     }
     // A run that cannot start stays active, and reports the missing object as an error.
     return Dependencies.findMissing(Dependencies.toCreate(cronJob.namespace(), template), facts, "")
-        .filter(lack -> cronJob.status().active().isEmpty() || lack.code().equals(Dependencies.PULL_SECRET))
+        .filter(lack -> cronJob.status().active().isEmpty() || lack.code().equals(Dependencies.MISSING_PULL_SECRET))
         .map(lack -> lack.warning(ref, Phrases.whereToEdit(ref))
             .pendingUntil(References.creationTime(cronJob).plus(Grace.APPLY)))
         .toList();
