@@ -41,14 +41,22 @@ allows() {
 }
 
 # A Java process must not outlive its files: it opens jars and starts helper programs long after its own start. Pods keep
-# running while the agent restarts. etcd is ready only with a majority, so nothing waits for that.
+# running while the agent restarts.
 restart_running() {
   set --
   for unit in keelson-server.service keelson-agent.service; do
     ! has_kubernetes || ! allows restart "$unit" || set -- "$@" "$unit"
   done
   [ $# = 0 ] || systemctl try-restart "$@" || true
-  ! allows restart keelson-etcd.service || systemctl try-restart --no-block keelson-etcd.service || true
+  ! allows restart keelson-etcd.service || restart_member
+}
+
+# Waits, so that a loop over the machines stops one member at a time. The wait has a limit, because a member is ready
+# only with a majority. The restart goes on after it.
+restart_member() {
+  timeout 60 systemctl try-restart keelson-etcd.service ||
+    echo "keelson: keelson-etcd is not ready after its restart; see journalctl -u keelson-etcd. Upgrade the next" \
+      "machine only when this one is healthy, or the cluster may lose its majority" >&2
 }
 
 # Units stay enabled when the package is removed, so a machine resumes its role when the package is installed again.
