@@ -8,6 +8,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,11 +42,19 @@ public final class DataDirectory implements AutoCloseable {
       return new DataDirectory(member, lock);
     } catch (FileSystemException failed) {
       throw new DirectoryException("cannot use the data directory " + dataDirectory + " (--data-dir): "
-          + failed.getFile() + ": " + Causes.describeFileError(failed));
+          + failed.getFile() + ": " + describe(failed, dataDirectory));
     } catch (IOException failed) {
       throw new DirectoryException("cannot use the data directory " + dataDirectory + ": " + failed
           + "; choose another --data-dir or correct its permissions");
     }
+  }
+
+  /** The usual advice, sudo, does not help a service whose data was restored or copied by root. */
+  private static String describe(FileSystemException failure, Path dataDirectory) {
+    return failure instanceof AccessDeniedException && Files.exists(dataDirectory)
+        ? "permission denied; start the member as the directory's owner, or run: sudo chown -R %s: %s"
+            .formatted(System.getProperty("user.name"), dataDirectory)
+        : Causes.describeFileError(failure);
   }
 
   /** Opens the directory without the lock, for reading while the member may be running. */
