@@ -196,6 +196,8 @@ uninstall() {
   rm -rf "$home.old"
   [ $KEELSON_UNITS = no ] || [ ! -d /run/systemd/system ] || systemctl daemon-reload
   echo "Uninstalled Keelson from $home."
+  [ $KEELSON_UNITS = no ] || [ ! -e /usr/lib/keelson/bin/etcd ] ||
+    echo "The .deb is still installed, but its units are now stopped and disabled. To use one: systemctl enable --now UNIT"
 }
 
 umask 022
