@@ -54,9 +54,9 @@ final class Runbook {
   }
 
   /** Plays a block for which the page leaves the machine to its reader. */
-  void playOn(int number, String block) {
+  String playOn(int number, String block) {
     assertFalse(MACHINE.matcher(manual.place(block)).find(), () -> "the page names the machine for " + block);
-    run(number, manual.commands(block));
+    return run(number, manual.commands(block));
   }
 
   /** Plays a block of the first page, whose reader has set no variables yet. */

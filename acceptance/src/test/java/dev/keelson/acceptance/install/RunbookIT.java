@@ -89,6 +89,7 @@ final class RunbookIT {
     book.play("Replace a member");
     assertMembers(2);
     book.playOn(3, "Add a member");
+    assertTrue(book.playOn(3, "Add a member 2").contains("colour"));
     assertMembers(3);
     assertColour(3, "green");
   }
@@ -113,6 +114,8 @@ final class RunbookIT {
   /** m2 returns with its data. m3's first machine still runs, and has the data from before the move. */
   private void recoverFromALostMajority() {
     List.of(2, 4, 5, Runbook.MOVED).forEach(site::cutPower);
+    var upgraded = book.run(1, "dpkg --install /mnt/keelson-etcd_*.deb 2>&1");
+    assertTrue(upgraded.contains("keelson-etcd is not ready after its restart"), upgraded);
     book.play("Recover from a lost majority");
     assertMembers(1);
     site.boot(2);

@@ -2,6 +2,7 @@ package dev.keelson.acceptance.install;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The package keelson-etcd on one machine: a member keeps its data and settings while the packages change. */
 final class StorePackage {
@@ -20,8 +21,9 @@ final class StorePackage {
   void playDeb() {
     machine.succeeds("dpkg --install " + STORE_DEB);
     startMember();
+    explainDataOfRoot();
     train();
-    assertRestartsDuring("dpkg --install " + STORE_DEB);
+    assertRestartsDuring("dpkg --install " + STORE_DEB + "; systemctl is-active keelson-etcd");
 
     assertRestartsDuring("dpkg --install " + FULL_DEB + "; keelson --version");
     assertUndisturbedBy("dpkg --purge keelson-etcd");
@@ -43,7 +45,7 @@ final class StorePackage {
     assertEquals("0 ", installed.exit() + " " + installed.err(), installed::toString);
     assertEquals("", machine.succeeds("find /usr/local/bin /usr/local/share -name 'keelson*' -xtype l"));
     startMember();
-    assertRestartsDuring("keelson-etcd_*/install.sh");
+    assertRestartsDuring("keelson-etcd_*/install.sh; systemctl is-active keelson-etcd");
 
     assertRestartsDuring("keelson_*/install.sh; keelson --version");
     machine.refuses("has the full package", "keelson-etcd_*/install.sh");
@@ -52,9 +54,12 @@ final class StorePackage {
         keelson-etcd_*/install.sh
         systemctl enable --now keelson-etcd""");
 
-    machine.succeeds("/usr/local/lib/keelson/install.sh --uninstall; grep -q '^ETCD_NAME=kept' " + SETTINGS);
+    machine.succeeds("dpkg --force-confold --install " + STORE_DEB);
+    var removed = machine.succeeds("/usr/local/lib/keelson/install.sh --uninstall");
+    assertTrue(removed.contains("The .deb is still installed"), removed);
     assertStoppedWithItsData("/usr/local");
     assertDisabled();
+    assertRestartsDuring("systemctl enable --now keelson-etcd");
   }
 
   private void startMember() {
@@ -63,6 +68,17 @@ final class StorePackage {
         systemctl enable --now keelson-etcd
         keelson-etcdctl put sky blue""".formatted(SETTINGS));
     assertEquals("keelson-etcd\n", machine.succeeds("stat -c %U /proc/$(" + MAIN_PID + ")"));
+  }
+
+  private void explainDataOfRoot() {
+    var remedy = "chown -R keelson-etcd: /var/lib/keelson-etcd/default";
+    machine.succeeds("""
+        systemctl stop keelson-etcd
+        chown -R root: /var/lib/keelson-etcd/default
+        systemctl start --no-block keelson-etcd""");
+    machine.until(remedy, "journalctl -u keelson-etcd");
+    machine.succeeds(remedy + "; systemctl restart keelson-etcd");
+    assertIntact();
   }
 
   /** The second run must find the caches current, although there are none for Kubernetes. */
