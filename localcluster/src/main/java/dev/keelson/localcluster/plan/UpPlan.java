@@ -68,7 +68,7 @@ public record UpPlan(Layout layout, Host host) {
     if (!absent.isEmpty()) {
       var noun = layout.hasContainers() ? "node" : "member";
       steps.add(new Print(layout.indexes().size() == 1 ? "starting one " + noun + " ..."
-          : "starting " + absent.size() + " of three " + noun + "s ..."));
+          : "starting " + absent.size() + " of 3 " + noun + "s ..."));
     }
     if (!layout.hasContainers()) {
       boolean peerTls = running.files().contains(Layout.PEER_TLS)
