@@ -30,6 +30,15 @@ final class KindRulesTest {
         .contains("metadata.name: Invalid value"));
   }
 
+  @Test
+  void the_interval_of_a_cron_job_must_be_a_duration() {
+    var rules = RuleErrors.namespaced("batch", "CronJob");
+    var job = "jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: i}]}}}}";
+    assertEquals("", rules.created("{spec: {schedule: '@every 1h30m', " + job + "}}"));
+    assertEquals("spec.schedule: Invalid value: \"@every day\": failed to parse duration @every day: "
+        + "time: invalid duration \"day\"", rules.created("{spec: {schedule: '@every day', " + job + "}}"));
+  }
+
   @ParameterizedTest(name = "{0} {1}")
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       ns apps/ReplicaSet | {spec: {template: {spec: {containers: [{name: c, image: i}]}}}} | spec.selector: Required \

@@ -1,7 +1,12 @@
 package dev.keelson.orchestrator.value;
 
+import dev.keelson.base.GoDuration;
+import dev.keelson.base.GoSyntaxException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The schedule of a cron job: five fields, each a set of numbers, or a name such as {@code @hourly}. Syntax and
@@ -11,6 +16,7 @@ import java.util.Map;
  */
 public record CronSchedule(long minutes, long hours, long days, long months, long weekdays, boolean eitherDay) {
   private static final int CHARACTERS_MAX = 1_000;
+  private static final String EVERY = "@every ";
   private static final Map<String, String> DESCRIPTORS = Map.of("@yearly", "0 0 1 1 *", "@annually", "0 0 1 1 *",
       "@monthly", "0 0 1 * *", "@weekly", "0 0 * * 0", "@daily", "0 0 * * *", "@midnight", "0 0 * * *",
       "@hourly", "0 * * * *");
@@ -41,6 +47,19 @@ public record CronSchedule(long minutes, long hours, long days, long months, lon
         !CronField.isAny(fields.get(2)) && !CronField.isAny(fields.get(4)));
   }
 
+  /**
+   * Returns the duration in {@code @every 90m}, or empty for another kind of schedule. Throws {@link InvalidValue} for
+   * a bad duration. Unlike Go, accepts upper-case units, which stored objects may have.
+   */
+  public static Optional<Duration> interval(String text) {
+    try {
+      return !text.startsWith(EVERY) ? Optional.empty()
+          : Optional.of(GoDuration.parse(text.substring(EVERY.length()).strip().toLowerCase(Locale.ROOT)));
+    } catch (GoSyntaxException e) {
+      throw new InvalidValue("failed to parse duration " + text + ": " + e.text());
+    }
+  }
+
   /** Skips a leading time zone, which validation checks separately. */
   private static String withoutZone(String text) {
     if (!text.startsWith("TZ=") && !text.startsWith("CRON_TZ=")) {
@@ -52,7 +71,7 @@ public record CronSchedule(long minutes, long hours, long days, long months, lon
 
   private static String expandDescriptor(String name) {
     var fields = DESCRIPTORS.get(name);
-    if (fields != null || name.startsWith("@every ")) {
+    if (fields != null || name.startsWith(EVERY)) {
       return fields == null ? "* * * * *" : fields;
     }
     throw new InvalidValue("unrecognized descriptor: " + name);

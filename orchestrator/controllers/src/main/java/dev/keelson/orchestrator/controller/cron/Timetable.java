@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.controller.cron;
 
-import dev.keelson.base.GoDuration;
 import dev.keelson.orchestrator.value.CronSchedule;
 import dev.keelson.orchestrator.value.InvalidValue;
 import java.time.DateTimeException;
@@ -9,7 +8,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
-import java.util.Locale;
 import java.util.Optional;
 
 /** The scheduled times of a cron job. */
@@ -39,9 +37,9 @@ sealed interface Timetable {
    * @throws InvalidValue if the schedule or its time zone is invalid
    */
   static Timetable parse(String schedule, String zone) {
-    var every = "@every ";
-    if (schedule.startsWith(every)) {
-      return new Interval(length(schedule.substring(every.length()).strip()));
+    var interval = CronSchedule.interval(schedule);
+    if (interval.isPresent()) {
+      return new Interval(Duration.ofSeconds(Math.max(1, interval.get().toSeconds())));
     }
     return new Calendar(CronSchedule.parse(schedule), zone(zone.isEmpty() ? zoneWithin(schedule) : zone));
   }
@@ -59,12 +57,5 @@ sealed interface Timetable {
   private static String zoneWithin(String schedule) {
     int blank = schedule.indexOf(' ');
     return schedule.contains("TZ=") && blank > 0 ? schedule.substring(schedule.indexOf('=') + 1, blank) : "";
-  }
-
-  /** Parses an interval of at least a second. Unlike Go, accepts upper-case units, which stored objects may have. */
-  private static Duration length(String text) {
-    var length = GoDuration.tryParse(text.toLowerCase(Locale.ROOT))
-        .orElseThrow(() -> new InvalidValue("failed to parse duration @every " + text)).truncatedTo(ChronoUnit.SECONDS);
-    return length.isPositive() ? length : Duration.ofSeconds(1);
   }
 }

@@ -45,6 +45,9 @@ final class CronJobs {
     }
     try {
       CronSchedule.parse(schedule.text());
+      if (!schedule.legacyRules()) {
+        CronSchedule.interval(schedule.text());
+      }
     } catch (InvalidValue e) {
       schedule.invalid(e.text());
     }
