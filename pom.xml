@@ -58,39 +58,35 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
-    <jdk.range>[25,26)</jdk.range>
-    <!-- Maven may run on an older Java. ./dev runs it on Java 25 and compiles inside Maven's process, where the
-         compiler is warm after the first modules; .mvn/jvm.config opens the compiler to Error Prone. -->
-    <compiler.fork>true</compiler.fork>
-    <compiler.checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:DoNotCallSuggester:OFF -XepExcludedPaths:.*/target/generated.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR</compiler.checks>
+    <!-- The compiler runs in Maven's process, and .mvn/jvm.config opens it to Error Prone. -->
+    <compiler.checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:DoNotCallSuggester:OFF -Xep:MixedMutabilityReturnType:OFF -XepExcludedPaths:.*/target/generated.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR</compiler.checks>
 
-    <ratis.version>3.3.0</ratis.version>
+    <ratis.version>3.3.1</ratis.version>
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <netty.version>4.2.22.Final</netty.version>
-    <grpc.version>1.85.1</grpc.version>
-    <grpc.plugin.version>1.83.1</grpc.plugin.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <grpc.version>1.86.0</grpc.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <jnr-ffi.version>2.3.7</jnr-ffi.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <aws-lightweight-client.version>0.1.24</aws-lightweight-client.version>
     <picocli.version>4.7.7</picocli.version>
-    <prometheus.version>1.8.0</prometheus.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
-    <jackson.version>2.22.4</jackson.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
-    <nimbus.version>10.10</nimbus.version>
+    <jackson.version>2.23.1</jackson.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <nimbus.version>10.11.2</nimbus.version>
     <cel.version>0.15.0</cel.version>
     <!-- The one that gRPC uses. It is not a managed dependency, because Error Prone needs another. -->
-    <guava.version>33.6.0-android</guava.version>
-    <re2j.version>1.8</re2j.version>
-    <java-diff-utils.version>4.12</java-diff-utils.version>
+    <guava.version>33.7.2-android</guava.version>
+    <re2j.version>1.9</re2j.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <commons-codec.version>1.22.1</commons-codec.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
     <commons-io.version>2.22.0</commons-io.version>
-    <commons-lang3.version>3.20.0</commons-lang3.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
+    <commons-lang3.version>3.22.0</commons-lang3.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <kubernetes-client-java.version>27.0.1</kubernetes-client-java.version>
     <jetcd.version>0.8.7</jetcd.version>
     <fabric8.version>8.0.0</fabric8.version>
@@ -102,7 +98,7 @@
     <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <errorprone.version>2.50.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
 
     <!-- JUnit tags that a plain run excludes; ./dev test has a flag for each. -->
@@ -519,14 +515,13 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.15.0</version>
+          <version>3.16.0</version>
           <configuration>
-            <fork>${compiler.fork}</fork>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
@@ -535,16 +530,6 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>${compiler.checks}</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>
@@ -563,7 +548,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${tests.jvm.flags} -Dkeelson.fork=${surefire.forkNumber}</argLine>
             <forkCount>${tests.processes}</forkCount>
@@ -578,7 +563,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${tests.jvm.flags} -Dkeelson.fork=${surefire.forkNumber}</argLine>
             <forkCount>${tests.processes.integration}</forkCount>
@@ -592,17 +577,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -612,12 +597,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
         </plugin>
         <plugin>
           <groupId>org.cyclonedx</groupId>
@@ -630,7 +615,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <goals>
@@ -639,10 +624,10 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8.7,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,26)</version>
                 </requireJavaVersion>
                 <requireUpperBoundDeps/>
                 <banDuplicatePomDependencyVersions/>
@@ -650,21 +635,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-          </execution>
-        </executions>
-        <configuration>
-          <version>${jdk.range}</version>
-        </configuration>
       </plugin>
     </plugins>
   </build>
@@ -675,7 +645,7 @@
       <id>unchecked</id>
       <properties>
         <compiler.checks>-Xlint:none</compiler.checks>
-        <enforcer.skip>true</enforcer.skip>
+        <enforcer.skipRules>requireUpperBoundDeps</enforcer.skipRules>
         <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>
@@ -695,7 +665,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- ./dev fmt. Not part of the build: these tools run inside Maven's own JVM, which may not know Java 25. -->
+    <!-- For ./dev fmt. -->
     <profile>
       <id>fmt</id>
       <build>
@@ -703,7 +673,7 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
+            <version>3.12.0</version>
             <configuration>
               <java>
                 <excludes>

@@ -14,6 +14,8 @@
     <keelson.home>${maven.multiModuleProjectDirectory}/dist/target/keelson</keelson.home>
     <!-- No other module is built while its source checks run. -->
     <tests.processes>2</tests.processes>
+    <released.ratis.version>3.3.0</released.ratis.version>
+    <released.rocksdb.version>11.8.1</released.rocksdb.version>
   </properties>
 
   <dependencies>
@@ -97,6 +99,60 @@
 
   <build>
     <plugins>
+      <!-- For scripts/release.sh: the versions of RocksDB and Ratis that the released commits have. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>released-libraries</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/released-libraries</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.rocksdb</groupId>
+                  <artifactId>rocksdbjni</artifactId>
+                  <version>${released.rocksdb.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.ratis</groupId>
+                  <artifactId>ratis-client</artifactId>
+                  <version>${released.ratis.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.ratis</groupId>
+                  <artifactId>ratis-common</artifactId>
+                  <version>${released.ratis.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.ratis</groupId>
+                  <artifactId>ratis-metrics-api</artifactId>
+                  <version>${released.ratis.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.ratis</groupId>
+                  <artifactId>ratis-proto</artifactId>
+                  <version>${released.ratis.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.ratis</groupId>
+                  <artifactId>ratis-server</artifactId>
+                  <version>${released.ratis.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.ratis</groupId>
+                  <artifactId>ratis-server-api</artifactId>
+                  <version>${released.ratis.version}</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>

@@ -16,21 +16,23 @@ die() {
 }
 
 git -C "$checkout" cat-file -e "$commit^{commit}" || die "this checkout lacks $commit; run: git fetch --unshallow"
-# These write the files and speak to other members, so with newer ones the test would prove nothing about them.
-for name in rocksdb ratis; do
-  grep -qF "$(git -C "$checkout" show "$commit:pom.xml" | grep -o "<$name.version>.*<")" "$checkout/pom.xml" ||
-    die "$commit has another version of $name; make this script fetch that version"
-done
+# RocksDB and Ratis write the files and speak to other members, so the release gets its own versions of them.
+version_of() { git -C "$checkout" show "$commit:pom.xml" | sed -n "s,.*<$1.version>\(.*\)<.*,\1,p"; }
+released=$checkout/acceptance/target/released-libraries
+rocksdb=$released/rocksdbjni-$(version_of rocksdb).jar
+ratis=("$released"/ratis-*-"$(version_of ratis)".jar)
+[[ -f $rocksdb && -f ${ratis[0]} ]] || die "$released lacks RocksDB or Ratis of $commit; add them in acceptance/pom.xml"
 
 mkdir -p "$home/lib" "$cache"
 git -C "$checkout" archive "$commit:dist/src/main" bin lib | tar -x -C "$home"
 chmod +x "$home"/bin/*
 cp -R "$product/lib/native" "$home/lib/"
-libraries=("${@:4}")
+(cd "$home/lib/native" && "$JAVA_HOME/bin/jar" --extract --file "$rocksdb" librocksdbjni-linux{64,-aarch64}.so)
+libraries=("${@:4}" "$rocksdb" "${ratis[@]}")
 for library in "$product"/lib/*.jar; do
   case ${library##*/} in
-    keelson-proto-* | keelson-cri-* | keelson-picocli-*) ;;
-    keelson-*) continue ;;
+    keelson-proto-* | keelson-cri-* | keelson-picocli-* | ratis-thirdparty-*) ;;
+    keelson-* | ratis-* | rocksdbjni-*) continue ;;
   esac
   libraries+=("$library")
 done

@@ -32,9 +32,18 @@ public final class ConfigurationFile {
   }
 
   /**
-   * Writes the configuration unless the file has it, or a later one. Ratis only logs a failure of its own write, which
-   * leaves the old file or an empty one.
+   * Removes what would keep Ratis from starting. A full disk leaves this file incomplete, and the entry that was being
+   * saved is applied again. Ratis also saves the members of its first start, and refuses to start with others until a
+   * configuration is committed. Keelson has them in its own state, where they can change.
    */
+  public void removeObstacles() throws IOException {
+    if (read().isEmpty()) {
+      Files.deleteIfExists(file);
+    }
+    Files.deleteIfExists(file.resolveSibling("raft-meta.bootstrap"));
+  }
+
+  /** Writes the configuration unless the file has it, or a later one. */
   public void ensure(LogEntryProto configuration) throws IOException {
     if (read().filter(saved -> saved.getIndex() >= configuration.getIndex()).isEmpty()) {
       write(configuration);

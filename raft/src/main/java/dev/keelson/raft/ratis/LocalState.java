@@ -4,6 +4,7 @@ import dev.keelson.raft.ReplicaSettings;
 import dev.keelson.raft.apply.ApplierGate;
 import dev.keelson.raft.checkpoint.Staging;
 import dev.keelson.raft.disk.AppliedMark;
+import dev.keelson.raft.disk.ConfigurationFile;
 import dev.keelson.raft.disk.LogFiles;
 import dev.keelson.raft.disk.MemberDirectory;
 import dev.keelson.store.command.Applier;
@@ -34,6 +35,7 @@ record LocalState(ApplierGate gate, LogFiles files, LogFiles.Contents contents, 
     MemberDirectory.claim(settings);
     var replay = new LogReplay(files, before, settings.memberId());
     LogFiles.Contents contents = files.recover(flushed, replay::inspect);
+    new ConfigurationFile(files.directory()).removeObstacles();
     if (alone) {
       if (replay.lacksAppliedEntries(flushed)) {
         throw new IOException(("this member has applied entry %d, which is neither in its state nor in a log in %s:"

@@ -109,7 +109,7 @@ final class RatisStateMachine extends BaseStateMachine {
     });
   }
 
-  /** A failure leaves the entry unapplied, so that it stays in the log, and is saved after the restart. */
+  /** Saves a configuration that Ratis has failed to save, or stops the member. */
   @Override
   public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
     failpoints.accept(Failpoint.BEFORE_CONFIGURATION_APPLY);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.keelson.raft.disk.ConfigurationFile;
+import dev.keelson.raft.disk.LogFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,14 +30,34 @@ final class UnsavedConfigurationTest {
       cluster.addLearner();
       Await.until("the member reports the failure", () -> !cluster.faults.isEmpty());
       cluster.stop(id);
-      assertEquals("the log cannot be written", cluster.faults.remove().getMessage());
+      assertEquals("the Raft log has stopped", cluster.faults.remove().getMessage());
 
       Files.delete(obstacle);
       Files.delete(obstacle.getParent());
       Files.write(log.resolve("raft-meta.conf"), new byte[0]); // as Ratis leaves it on a full disk
+      Files.write(log.resolve("raft-meta.bootstrap"), new byte[0]);
       cluster.start(id);
       cluster.putOnAll(cluster.leader(), "after", "1");
       Await.until("the file has the learner", () -> saved(log).getConfigurationEntry().getListenersCount() == 1);
+    }
+  }
+
+  @Test
+  void a_new_member_stops_if_it_cannot_save_the_offered_configuration() throws Exception {
+    try (TestCluster cluster = TestCluster.steady(1, directory)) {
+      cluster.putOnAll(cluster.leader(), "before", "1");
+      long founder = cluster.leader().id();
+      Path below =
+          directory.resolve(Long.toHexString(founder)).relativize(RatisNode.storage(cluster.settings(founder)));
+      Path log = directory.resolve(Long.toHexString(founder + 1)).resolve(below);
+      Files.createDirectories(log.resolve("raft-meta.conf.tmp").resolve("obstacle"));
+      LogFiles.writeVote(log.resolve(LogFiles.VOTE), 0, "");
+
+      long learner = cluster.addLearner();
+      Await.until("the member reports the failure", () -> !cluster.faults.isEmpty());
+      cluster.stop(learner);
+      assertEquals("the log cannot be written", cluster.faults.remove().getMessage());
+      cluster.faults.clear(); // the leader may have repeated its offer
     }
   }
 

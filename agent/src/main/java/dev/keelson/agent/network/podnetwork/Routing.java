@@ -64,6 +64,7 @@ final class Routing implements AutoCloseable {
     this.probeRoutes = new ProbeRoutes(tools);
   }
 
+  @SuppressWarnings("IfChainToSwitch") // older than this check
   Plan plan(Topology topology) throws IOException, InterruptedException {
     var present = new TreeMap<>(routes("-4"));
     present.putAll(routes("-6"));

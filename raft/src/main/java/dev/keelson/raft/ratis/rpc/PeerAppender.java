@@ -110,7 +110,7 @@ final class PeerAppender extends LogAppenderBase {
       if (!pause && aside) {
         pause = getHeartbeatWaitTimeMs() <= 0 && !append(true);
       } else if (!pause && shouldSendAppendEntries()) {
-        TermIndex first = checkpointNeededBefore();
+        TermIndex first = shouldNotifyToInstallSnapshot();
         if (first != null) {
           offering = true;
           offer.send(first);
@@ -122,18 +122,6 @@ final class PeerAppender extends LogAppenderBase {
       await(pause);
       offering = false;
     }
-  }
-
-  /**
-   * Returns the first entry of the log if the follower cannot continue without a checkpoint. Ratis also wants one for a
-   * follower whose state ends just before that entry. Such a follower declines, and would be asked again for ever.
-   */
-  private @Nullable TermIndex checkpointNeededBefore() {
-    TermIndex first = shouldNotifyToInstallSnapshot();
-    FollowerInfo follower = getFollower();
-    boolean continues = first != null && follower.hasAttemptedToInstallSnapshot()
-        && follower.getNextIndex() == first.getIndex() && followsCheckpoint(first.getIndex());
-    return continues ? null : first;
   }
 
   /** Whether the entry directly follows the follower's checkpoint, and so can be sent without its predecessor. */

@@ -111,7 +111,8 @@ public final class PeerRpc implements RaftServerRpc {
             runBlocking(() -> votes.respond(request, voteRequest -> MembershipVotes.respond(server, voteRequest)))));
     parts.peerListener.on(Method.ANNOUNCE_CHECKPOINT, bytes -> handle(
         InstallSnapshotRequestProto.parser(), bytes, InstallSnapshotRequestProto::getServerRequest,
-        request -> runBlocking(() -> offers.forward(request, server::installSnapshot))));
+        request -> runBlocking(() ->
+            offers.forward(request, offer -> ReceivedOffers.install(parts.appenders.division(), offer)))));
     parts.peerListener.on(Method.STAND, bytes -> handle(
         StartLeaderElectionRequestProto.parser(), bytes, StartLeaderElectionRequestProto::getServerRequest,
         request -> runBlocking(() -> server.startLeaderElection(request))));

@@ -3,6 +3,7 @@ package dev.keelson.raft.ratis.rpc;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
@@ -67,6 +68,24 @@ final class ReceivedOffers {
       return reply;
     } finally {
       saving.set(false);
+    }
+  }
+
+  /**
+   * Gives an offer to Ratis. If Ratis fails to save the offer's configuration, it uses it anyway and never tries again.
+   * The state machine then saves it, or stops the member.
+   */
+  static InstallSnapshotReplyProto install(RaftServer.Division self, InstallSnapshotRequestProto offer)
+      throws IOException {
+    try {
+      return self.getRaftServer().installSnapshot(offer);
+    } catch (IOException failed) {
+      LogEntryProto entry = offer.getLastRaftConfigurationLogEntryProto();
+      if (entry.hasConfigurationEntry() && entry.getIndex() == self.getRaftConf().getLogEntryIndex()) {
+        self.getStateMachine().event()
+            .notifyConfigurationChanged(entry.getTerm(), entry.getIndex(), entry.getConfigurationEntry());
+      }
+      throw failed;
     }
   }
 
