@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # The linters for everything but Java, which Maven checks. Sourced by ./dev, in the root of the checkout.
 
-need_linters() { need_packages shellcheck:shellcheck perlcritic:libperl-critic-perl npm:npm; }
+need_linters() { need_packages shellcheck:shellcheck perlcritic:libperl-critic-perl; }
 
 lint() {
   lint_scripts && lint_perl && bash console/scripts/install.sh && lint_console && lint_pages

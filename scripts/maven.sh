@@ -10,11 +10,11 @@ readonly maven_java_options="--enable-native-access=ALL-UNNAMED --sun-misc-unsaf
 ${quick_to_settle//$'\n'/} -XX:+UseSerialGC -Xms1g -XX:+UseTransparentHugePages -XX:+UseCompactObjectHeaders \
 ${MAVEN_OPTS:-}"
 
-# On a fitting JDK, Maven can compile in its own process, which takes half of the time.
-readonly maven_arguments=(-B -ntp -Dcompiler.fork=false)
+readonly maven_arguments=(-B -ntp)
 
+# Debian's packages of Maven and Node.js are too old. The build checks both versions.
 need_maven() {
-  need_packages mvn:maven npm:npm
+  command -v mvn >/dev/null || die "install Maven 3.10 or later from https://maven.apache.org, and put mvn on the PATH"
   need_jdk
 }
 
