@@ -76,7 +76,7 @@ final class StorePackage {
         systemctl stop keelson-etcd
         chown -R root: /var/lib/keelson-etcd/default
         systemctl start --no-block keelson-etcd""");
-    machine.until(remedy, "journalctl -u keelson-etcd");
+    machine.untilContains(remedy, "journalctl -u keelson-etcd");
     machine.succeeds(remedy + "; systemctl restart keelson-etcd");
     assertIntact();
   }
