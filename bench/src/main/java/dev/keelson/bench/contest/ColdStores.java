@@ -1,7 +1,6 @@
 package dev.keelson.bench.contest;
 
 import dev.keelson.bench.load.Dataset;
-import dev.keelson.bench.load.Workloads;
 import dev.keelson.bench.measure.Batch;
 import dev.keelson.bench.peer.Cluster;
 import dev.keelson.bench.peer.Contestant;
