@@ -563,7 +563,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.5.6</version>
           <configuration>
             <argLine>${tests.jvm.flags} -Dkeelson.fork=${surefire.forkNumber}</argLine>
             <forkCount>${tests.processes.integration}</forkCount>
