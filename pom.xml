@@ -62,7 +62,6 @@
     <compiler.checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:DoNotCallSuggester:OFF -Xep:MixedMutabilityReturnType:OFF -XepExcludedPaths:.*/target/generated.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR</compiler.checks>
 
     <ratis.version>3.3.1</ratis.version>
-    <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <netty.version>4.2.22.Final</netty.version>
     <grpc.version>1.86.0</grpc.version>
@@ -563,7 +562,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${tests.jvm.flags} -Dkeelson.fork=${surefire.forkNumber}</argLine>
             <forkCount>${tests.processes.integration}</forkCount>

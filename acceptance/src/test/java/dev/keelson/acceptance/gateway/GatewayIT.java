@@ -115,16 +115,19 @@ final class GatewayIT {
     assertTrue(said.getLast().toString().contains("\"watch_id\":\"7\",\"canceled\":true"), said::toString);
   }
 
+  /** It has its own member, because the other tests need the same revisions on both sides. */
   @Test
   void a_range_that_is_too_large_to_hold_arrives_whole() {
-    var value = "x".repeat(200_000);
-    for (int i = 0; i < 10; i++) {
-      ours.post("/v3/kv/put", "{\"key\":\"%s\",\"value\":\"%s\"}".formatted(base64("large/" + i), base64(value)));
+    var value = base64("x".repeat(200_000));
+    try (var client = new GatewayClient(Program.underTest())) {
+      for (int i = 0; i < 10; i++) {
+        client.post("/v3/kv/put", "{\"key\":\"%s\",\"value\":\"%s\"}".formatted(base64("large/" + i), value));
+      }
+      var answer = client.post(
+          "/v3/kv/range", "{\"key\":\"%s\",\"range_end\":\"%s\"}".formatted(base64("large/"), base64("large0")));
+      assertEquals(10, answer.split(value, -1).length - 1);
+      assertTrue(answer.endsWith("}],\"count\":\"10\"}"), () -> answer.substring(answer.length() - 100));
     }
-    var answer = ours.post(
-        "/v3/kv/range", "{\"key\":\"%s\",\"range_end\":\"%s\"}".formatted(base64("large/"), base64("large0")));
-    assertEquals(10, answer.split(base64(value), -1).length - 1);
-    assertTrue(answer.endsWith("}],\"count\":\"10\"}"), () -> answer.substring(answer.length() - 100));
   }
 
   private static String base64(String text) {
