@@ -3,7 +3,8 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../web"
 
-readonly node_major=26
+node_major=$(sed -n 's/.*"node": ">=\([0-9]*\)".*/\1/p' package.json)
+: "${node_major:?is missing from the engines of package.json}"
 version=$(node --version 2>/dev/null) || version=none
 if [[ ! $version =~ ^v([0-9]+) ]] || ((BASH_REMATCH[1] < node_major)) || ! command -v npm >/dev/null; then
   echo "ERROR: the console needs Node.js $node_major or later (found: $version) and npm; see https://nodejs.org" >&2
