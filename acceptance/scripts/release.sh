@@ -16,17 +16,19 @@ die() {
 }
 
 git -C "$checkout" cat-file -e "$commit^{commit}" || die "this checkout lacks $commit; run: git fetch --unshallow"
+# Prints a property of the release's pom.xml, if it is a version without a suffix.
+property() { git -C "$checkout" show "$commit:pom.xml" | sed -n "s,.*<$1>\([0-9.]*\)<.*,\1,p"; }
+
 # RocksDB and Ratis write the files and speak to other members, so the release gets its own versions of them.
-version_of() { git -C "$checkout" show "$commit:pom.xml" | sed -n "s,.*<$1.version>\(.*\)<.*,\1,p"; }
 released=$checkout/acceptance/target/released-libraries
-rocksdb=$released/rocksdbjni-$(version_of rocksdb).jar
-ratis=("$released"/ratis-*-"$(version_of ratis)".jar)
+rocksdb=$released/rocksdbjni-$(property rocksdb.version).jar
+ratis=("$released"/ratis-*-"$(property ratis.version)".jar)
 [[ -f $rocksdb && -f ${ratis[0]} ]] || die "$released lacks RocksDB or Ratis of $commit; add them in acceptance/pom.xml"
 
-mkdir -p "$home/lib" "$cache"
+mkdir -p "$home/lib/native" "$cache"
 git -C "$checkout" archive "$commit:dist/src/main" bin lib | tar -x -C "$home"
 chmod +x "$home"/bin/*
-cp -R "$product/lib/native" "$home/lib/"
+find "$product/lib/native" -type f ! -name 'librocksdbjni-*' -exec cp -t "$home/lib/native" {} +
 (cd "$home/lib/native" && "$JAVA_HOME/bin/jar" --extract --file "$rocksdb" librocksdbjni-linux{64,-aarch64}.so)
 libraries=("${@:4}" "$rocksdb" "${ratis[@]}")
 for library in "$product"/lib/*.jar; do
@@ -69,5 +71,5 @@ if [ ! -f "$jar" ]; then
   mv "$work/release.jar" "$jar"
 fi
 # The programs read their version from this name. The commits before 0.2.0 have no release version in their pom.xml.
-version=$(git -C "$checkout" show "$commit:pom.xml" | sed -n 's,.*<revision>\([0-9.]*\)</revision>.*,\1,p')
+version=$(property revision)
 cp "$jar" "$home/lib/keelson-${version:+base-}${version:-release}.jar"
