@@ -77,24 +77,45 @@ final class RecoveryTest {
   void a_member_whose_log_ends_just_where_the_leaders_begins_catches_up() throws Exception {
     try (TestCluster cluster = TestCluster.calm(3, directory)) {
       cluster.putOnAll(cluster.leader(), "k", "v");
-      long away = cluster.follower().id();
-      long last = cluster.leader().replica().status().commitIndex();
-      cluster.stop(away);
-      TestCluster.Running next = cluster.follower();
-      cluster.leader().replica().transferLeadership(next.id(), TestCluster.PATIENCE).get();
-      for (int i = 0; i < 20; i++) {
-        put(next, "k", "v" + i);
-      }
-      Path log = RatisNode.storage(cluster.settings(next.id()));
-      Await.until("the first term is purged", () -> {
-        next.replica().trimLog();
-        return Files.notExists(log.resolve("log_0-" + last));
-      });
-      assertTrue(Files.exists(log.resolve("log_inprogress_" + (last + 1))));
-
+      long away = leaveBehindAtEndOfTerm(cluster);
       cluster.start(away);
       cluster.awaitSame(21);
     }
+  }
+
+  /** Ratis assumes at first that each follower's state has entry 0, and would send entry 1 without its predecessor. */
+  @Test
+  void a_member_that_has_only_entry_zero_catches_up_after_the_leader_has_purged_it() throws Exception {
+    try (TestCluster cluster = TestCluster.calm(3, directory)) {
+      Await.until("all members have applied entry 0",
+          () -> cluster.all().stream().allMatch(member -> member.applier().applied().index() == 0));
+      long away = leaveBehindAtEndOfTerm(cluster);
+      // A power cut can leave only the log.
+      Path own = directory.resolve(Long.toHexString(away));
+      Files.deleteIfExists(own.resolve("state").resolve("state"));
+      Files.delete(own.resolve("applied"));
+      cluster.start(away);
+      cluster.awaitSame(20);
+    }
+  }
+
+  /** Stops a follower, and returns its id. The next leader gets 20 commands, and purges all that the follower has. */
+  private static long leaveBehindAtEndOfTerm(TestCluster cluster) throws Exception {
+    long away = cluster.follower().id();
+    long last = cluster.leader().replica().status().commitIndex();
+    cluster.stop(away);
+    TestCluster.Running next = cluster.follower();
+    cluster.leader().replica().transferLeadership(next.id(), TestCluster.PATIENCE).get();
+    for (int i = 0; i < 20; i++) {
+      put(next, "k", "v" + i);
+    }
+    Path log = RatisNode.storage(cluster.settings(next.id()));
+    Await.until("the first term is purged", () -> {
+      next.replica().trimLog();
+      return Files.notExists(log.resolve("log_0-" + last));
+    });
+    assertTrue(Files.exists(log.resolve("log_inprogress_" + (last + 1))));
+    return away;
   }
 
   /** If the log moved on while a checkpoint travels and clients write, the member would never catch up. */

@@ -124,9 +124,19 @@ final class PeerAppender extends LogAppenderBase {
     }
   }
 
-  /** Whether the entry directly follows the follower's checkpoint, and so can be sent without its predecessor. */
+  /** Also offers a checkpoint where Ratis would send an entry that the follower refuses for lack of its predecessor. */
+  @Override
+  public boolean shouldInstallSnapshot(boolean hasSnapshot) {
+    long next = getFollower().getNextIndex();
+    return super.shouldInstallSnapshot(hasSnapshot) || (next == 1 && !followsCheckpoint(1) && getPrevious(1) == null);
+  }
+
+  /**
+   * Whether the entry directly follows the follower's checkpoint, and so can be sent without its predecessor. Until the
+   * follower has responded to an offer, Ratis assumes that its checkpoint has index 0.
+   */
   private boolean followsCheckpoint(long index) {
-    return index == getFollower().getSnapshotIndex() + 1;
+    return getFollower().hasAttemptedToInstallSnapshot() && index == getFollower().getSnapshotIndex() + 1;
   }
 
   /**
