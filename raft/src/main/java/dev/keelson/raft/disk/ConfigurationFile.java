@@ -42,11 +42,4 @@ public final class ConfigurationFile {
     }
     Files.deleteIfExists(file.resolveSibling("raft-meta.bootstrap"));
   }
-
-  /** Writes the configuration unless the file has it, or a later one. */
-  public void ensure(LogEntryProto configuration) throws IOException {
-    if (read().filter(saved -> saved.getIndex() >= configuration.getIndex()).isEmpty()) {
-      write(configuration);
-    }
-  }
 }

@@ -2,14 +2,12 @@ package dev.keelson.raft.ratis;
 
 import dev.keelson.raft.FaultHandler;
 import dev.keelson.raft.apply.EntryApplier;
-import dev.keelson.raft.disk.ConfigurationFile;
 import dev.keelson.raft.disk.LogFiles;
 import dev.keelson.raft.ratis.internal.RatisInternals;
 import dev.keelson.raft.ratis.rpc.Failpoint;
 import dev.keelson.raft.ratis.rpc.MemberIds;
 import dev.keelson.store.command.LogPosition;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -109,17 +107,9 @@ final class RatisStateMachine extends BaseStateMachine {
     });
   }
 
-  /** Saves a configuration that Ratis has failed to save, or stops the member. */
   @Override
   public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
     failpoints.accept(Failpoint.BEFORE_CONFIGURATION_APPLY);
-    try {
-      new ConfigurationFile(files.directory()).ensure(
-          LogEntryProto.newBuilder().setTerm(term).setIndex(index).setConfigurationEntry(configuration).build());
-    } catch (IOException failed) {
-      faults.logUnwritable(failed);
-      throw new UncheckedIOException(failed);
-    }
   }
 
   @Override

@@ -72,7 +72,7 @@ final class ReplicaParts implements LogKeeper.Log, RatisStateMachine.Events {
         this, files, transport.failpoints);
     node = RatisNode.create(settings, machine, new PeerRpc.Parts(transport.links, transport.listener, settings.listen(),
         transport.appenders, new FollowerExecutor(loop), watchers, backlog, transport.emptyMember,
-        new OldCopyCheck(selfId, faults), files, aside), state.contents());
+        new OldCopyCheck(selfId, faults), files, aside, faults), state.contents());
 
     var calls = new LeaderCalls(transport.links, transport.emptyMember);
     leadership = new Leadership(loop, time, node::memberRole, transport.links::isConnected, dependencies.listener(),

@@ -31,6 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.util.function.CheckedConsumer;
 
 /** Members of one cluster in this process, on real loopback ports, each with a {@link RecordingApplier}. */
 final class TestCluster implements AutoCloseable {
@@ -140,8 +141,14 @@ final class TestCluster implements AutoCloseable {
 
   /** Starts a further member, tells all that it is a learner, and returns its id. */
   long addLearner() throws IOException {
+    return addLearner(_ -> { });
+  }
+
+  /** @param prepare receives the learner's settings before its first start */
+  long addLearner(CheckedConsumer<ReplicaSettings, IOException> prepare) throws IOException {
     long id = members.getLast().id() + 1;
     members.add(new Member(id, "", List.of("http://127.0.0.1:" + ports.next().getPort()), List.of(), true));
+    prepare.accept(settings(id));
     start(id, ReplicaSettings.Start.JOINS);
     announceMembers();
     return id;

@@ -46,14 +46,11 @@ final class UnsavedConfigurationTest {
   void a_new_member_stops_if_it_cannot_save_the_offered_configuration() throws Exception {
     try (TestCluster cluster = TestCluster.steady(1, directory)) {
       cluster.putOnAll(cluster.leader(), "before", "1");
-      long founder = cluster.leader().id();
-      Path below =
-          directory.resolve(Long.toHexString(founder)).relativize(RatisNode.storage(cluster.settings(founder)));
-      Path log = directory.resolve(Long.toHexString(founder + 1)).resolve(below);
-      Files.createDirectories(log.resolve("raft-meta.conf.tmp").resolve("obstacle"));
-      LogFiles.writeVote(log.resolve(LogFiles.VOTE), 0, "");
-
-      long learner = cluster.addLearner();
+      long learner = cluster.addLearner(settings -> {
+        Path log = RatisNode.storage(settings);
+        Files.createDirectories(log.resolve("raft-meta.conf.tmp").resolve("obstacle"));
+        LogFiles.writeVote(log.resolve(LogFiles.VOTE), 0, "");
+      });
       Await.until("the member reports the failure", () -> !cluster.faults.isEmpty());
       cluster.stop(learner);
       assertEquals("the log cannot be written", cluster.faults.remove().getMessage());
@@ -62,19 +59,23 @@ final class UnsavedConfigurationTest {
   }
 
   @Test
-  void a_file_that_lacks_any_part_of_its_end_is_written_again() throws Exception {
+  void a_file_that_lacks_any_part_of_its_end_is_removed_before_the_start() throws Exception {
     LogEntryProto whole;
     try (TestCluster cluster = TestCluster.calm(1, directory)) {
       cluster.putOnAll(cluster.leader(), "k", "v");
       whole = saved(RatisNode.storage(cluster.settings(cluster.leader().id())));
     }
     var file = new ConfigurationFile(directory);
+    Path path = directory.resolve("raft-meta.conf");
     for (int length = 0; length < whole.getSerializedSize(); length++) {
-      Files.write(directory.resolve("raft-meta.conf"), Arrays.copyOf(whole.toByteArray(), length));
+      Files.write(path, Arrays.copyOf(whole.toByteArray(), length));
       assertFalse(file.read().isPresent(), length + " bytes");
-      file.ensure(whole);
-      assertEquals(Optional.of(whole), file.read());
+      file.removeObstacles();
+      assertFalse(Files.exists(path), length + " bytes");
     }
+    file.write(whole);
+    file.removeObstacles();
+    assertEquals(Optional.of(whole), file.read());
   }
 
   private static LogEntryProto saved(Path log) throws IOException {

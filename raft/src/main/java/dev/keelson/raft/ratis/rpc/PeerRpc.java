@@ -1,6 +1,7 @@
 package dev.keelson.raft.ratis.rpc;
 
 import dev.keelson.base.worker.Threads;
+import dev.keelson.raft.FaultHandler;
 import dev.keelson.raft.disk.LogFiles;
 import dev.keelson.raft.membership.EmptyMemberCheck;
 import dev.keelson.raft.wire.Link;
@@ -63,7 +64,7 @@ public final class PeerRpc implements RaftServerRpc {
   public record Parts(
       Links links, PeerListener peerListener, List<SocketAddress> listen, Appenders appenders, FollowerExecutor steps,
       WatcherReport watchers, ApplyBacklog backlog, EmptyMemberCheck blankMember, OldCopyCheck oldCopy,
-      LogFiles files, AsideGate aside) {
+      LogFiles files, AsideGate aside, FaultHandler faults) {
     public static final String KEY = "keelson.parts";
   }
 
@@ -112,7 +113,7 @@ public final class PeerRpc implements RaftServerRpc {
     parts.peerListener.on(Method.ANNOUNCE_CHECKPOINT, bytes -> handle(
         InstallSnapshotRequestProto.parser(), bytes, InstallSnapshotRequestProto::getServerRequest,
         request -> runBlocking(() ->
-            offers.forward(request, offer -> ReceivedOffers.install(parts.appenders.division(), offer)))));
+            offers.forward(request, offer -> ReceivedOffers.install(parts.appenders.division(), offer, parts.faults)))));
     parts.peerListener.on(Method.STAND, bytes -> handle(
         StartLeaderElectionRequestProto.parser(), bytes, StartLeaderElectionRequestProto::getServerRequest,
         request -> runBlocking(() -> server.startLeaderElection(request))));

@@ -1,5 +1,6 @@
 package dev.keelson.raft.ratis.rpc;
 
+import dev.keelson.raft.FaultHandler;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -72,18 +73,17 @@ final class ReceivedOffers {
   }
 
   /**
-   * Gives an offer to Ratis. If Ratis fails to save the offer's configuration, it uses it anyway and never tries again.
-   * The state machine then saves it, or stops the member.
+   * Gives an offer to Ratis. A failure to save the offer's configuration stops the member, because Ratis would use that
+   * configuration anyway, and a restart would forget it.
    */
-  static InstallSnapshotReplyProto install(RaftServer.Division self, InstallSnapshotRequestProto offer)
-      throws IOException {
+  static InstallSnapshotReplyProto install(
+      RaftServer.Division self, InstallSnapshotRequestProto offer, FaultHandler faults) throws IOException {
+    var before = self.getRaftConf();
     try {
       return self.getRaftServer().installSnapshot(offer);
     } catch (IOException failed) {
-      LogEntryProto entry = offer.getLastRaftConfigurationLogEntryProto();
-      if (entry.hasConfigurationEntry() && entry.getIndex() == self.getRaftConf().getLogEntryIndex()) {
-        self.getStateMachine().event()
-            .notifyConfigurationChanged(entry.getTerm(), entry.getIndex(), entry.getConfigurationEntry());
+      if (offer.hasLastRaftConfigurationLogEntryProto() && !self.getRaftConf().equals(before)) {
+        faults.logUnwritable(failed);
       }
       throw failed;
     }
