@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.ApiObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -36,9 +37,16 @@ public final class Orphans<T extends ApiObject> {
     var keys = byNamespace.getOrDefault(namespace, Set.of());
     var found = new ArrayList<T>();
     for (var key : keys) {
-      var object = objects.get(key).filter(each -> OwnerReferences.controllerUid(each).isEmpty());
-      object.ifPresentOrElse(found::add, () -> keys.remove(key));
+      orphan(key).ifPresentOrElse(found::add, () -> {
+        keys.remove(key);
+        // The informer may have observed a new orphan with this key since the last read.
+        orphan(key).ifPresent(this::observe);
+      });
     }
     return found;
+  }
+
+  private Optional<T> orphan(ObjectKey key) {
+    return objects.get(key).filter(object -> OwnerReferences.controllerUid(object).isEmpty());
   }
 }
