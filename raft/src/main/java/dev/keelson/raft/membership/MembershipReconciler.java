@@ -43,6 +43,9 @@ public final class MembershipReconciler {
 
     /** Makes one of these voters the leader. */
     CompletableFuture<Void> handOver(Set<Long> voters);
+
+    /** Returns those of these followers that have responded recently. */
+    Set<Long> responding(Set<Long> voters);
   }
 
   public MembershipReconciler(Loop loop, Time time, long selfId, Links links, Group group) {
@@ -62,8 +65,8 @@ public final class MembershipReconciler {
     }
     running.removeIf(now::has);
     members.stream().map(Member::id).filter(id -> !now.has(id) && !running.contains(id)).forEach(this::probe);
-    Configuration next = now.nextStep(members, running);
-    if (!next.equals(now) && !next.voters().isEmpty()) {
+    Configuration next = now.nextStep(members, running, selfId, group.responding(now.voters()));
+    if (!next.equals(now)) {
       step(next);
     }
   }

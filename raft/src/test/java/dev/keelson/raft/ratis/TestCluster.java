@@ -160,6 +160,11 @@ final class TestCluster implements AutoCloseable {
     announceMembers();
   }
 
+  void remove(Set<Long> ids) {
+    members.removeIf(member -> ids.contains(member.id()));
+    announceMembers();
+  }
+
   void announceMembers() {
     all().forEach(member -> member.replica().setMembers(seenBy(member.id()), Set.of()));
   }
