@@ -112,8 +112,8 @@ public final class PeerRpc implements RaftServerRpc {
             runBlocking(() -> votes.respond(request, voteRequest -> MembershipVotes.respond(server, voteRequest)))));
     parts.peerListener.on(Method.ANNOUNCE_CHECKPOINT, bytes -> handle(
         InstallSnapshotRequestProto.parser(), bytes, InstallSnapshotRequestProto::getServerRequest,
-        request -> runBlocking(() ->
-            offers.forward(request, offer -> ReceivedOffers.install(parts.appenders.division(), offer, parts.faults)))));
+        request -> runBlocking(() -> offers.forward(
+            request, offer -> ReceivedOffers.install(parts.appenders.division(), offer, parts.faults)))));
     parts.peerListener.on(Method.STAND, bytes -> handle(
         StartLeaderElectionRequestProto.parser(), bytes, StartLeaderElectionRequestProto::getServerRequest,
         request -> runBlocking(() -> server.startLeaderElection(request))));
