@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -34,14 +35,14 @@ public record Configuration(Set<Long> voters, Set<Long> learners, boolean settle
    * configuration first, which is safe only if every majority of the old voters overlaps every majority of the new.
    *
    * @param running running members outside of the configuration
-   * @param responding the voters that have responded to the leader recently
+   * @param matchIndex the last index that a follower is known to have
    * @return this one if there is nothing to do
    */
-  Configuration nextStep(Collection<Member> members, Set<Long> running, long leader, Set<Long> responding) {
+  Configuration nextStep(Collection<Member> members, Set<Long> running, long leader, LongUnaryOperator matchIndex) {
     Set<Long> wanted = members.stream().map(Member::id).collect(Collectors.toSet());
     Set<Long> learning = members.stream().filter(Member::learner).map(Member::id).collect(Collectors.toSet());
     Configuration fewer = new Configuration(
-        withoutOneUnwanted(wanted, leader, responding), intersection(learners, learning), settled);
+        withoutOneUnwanted(wanted, leader, matchIndex), intersection(learners, learning), settled);
     if (!fewer.equals(this)) {
       return fewer;
     }
@@ -53,12 +54,16 @@ public record Configuration(Set<Long> voters, Set<Long> learners, boolean settle
     return this;
   }
 
-  /** Silent voters leave first, so that a majority keeps running. The leader leaves last. The last voters stay. */
-  private Set<Long> withoutOneUnwanted(Set<Long> wanted, long leader, Set<Long> responding) {
+  /**
+   * The voter that is furthest behind leaves first, so the majority that has just committed the removal remains one.
+   * The time of the last response would not do: a voter may have died a moment ago. The leader leaves last. The last
+   * voters stay.
+   */
+  private Set<Long> withoutOneUnwanted(Set<Long> wanted, long leader, LongUnaryOperator matchIndex) {
     Set<Long> rest = new TreeSet<>(voters);
     if (!Collections.disjoint(voters, wanted)) {
       voters.stream().filter(id -> !wanted.contains(id))
-          .min(Comparator.<Long, Boolean>comparing(id -> id == leader).thenComparing(responding::contains))
+          .min(Comparator.<Long, Boolean>comparing(id -> id == leader).thenComparingLong(matchIndex::applyAsLong))
           .ifPresent(rest::remove);
     }
     return rest;

@@ -7,6 +7,7 @@ import dev.keelson.store.model.Member;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +45,8 @@ public final class MembershipReconciler {
     /** Makes one of these voters the leader. */
     CompletableFuture<Void> handOver(Set<Long> voters);
 
-    /** Returns those of these followers that have responded recently. */
-    Set<Long> responding(Set<Long> voters);
+    /** Returns the last index that a follower is known to have. */
+    OptionalLong matchIndex(long memberId);
   }
 
   public MembershipReconciler(Loop loop, Time time, long selfId, Links links, Group group) {
@@ -65,7 +66,7 @@ public final class MembershipReconciler {
     }
     running.removeIf(now::has);
     members.stream().map(Member::id).filter(id -> !now.has(id) && !running.contains(id)).forEach(this::probe);
-    Configuration next = now.nextStep(members, running, selfId, group.responding(now.voters()));
+    Configuration next = now.nextStep(members, running, selfId, id -> group.matchIndex(id).orElse(-1));
     if (!next.equals(now)) {
       step(next);
     }

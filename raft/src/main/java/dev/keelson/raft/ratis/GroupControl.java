@@ -41,15 +41,10 @@ final class GroupControl implements MembershipReconciler.Group, LeaderTransfer.G
 
   /** Transfers leadership to one of these voters. Fails at once if none has responded recently. */
   CompletableFuture<Void> handOver(Set<Long> voters, Duration timeout) {
-    Set<Long> successors = responding(voters);
+    Set<Long> successors = parts.transport.appenders.responded(voters, electionTimeout);
     return successors.isEmpty()
         ? CompletableFuture.failedFuture(new IllegalStateException("no other member has responded recently"))
         : transferTo(successors, timeout);
-  }
-
-  @Override
-  public Set<Long> responding(Set<Long> voters) {
-    return parts.transport.appenders.responded(voters, electionTimeout);
   }
 
   CompletableFuture<Void> transferTo(Set<Long> voters, Duration timeout) {

@@ -22,13 +22,15 @@ final class RemovalTest {
       cluster.stop(followers.get(2));
       cluster.stop(followers.get(3));
 
+      // A member learns of a removal from a committed entry. This one stands for it.
+      TestCluster.put(leader, "removal", "1");
       cluster.remove(Set.copyOf(followers.subList(1, 4)));
       var two = new Configuration(Set.of(leader.id(), followers.getFirst()), Set.of(), true);
       Await.until("two voters remain", () -> leader.replica().configuration().equals(two),
           () -> leader.replica().configuration().toString());
       cluster.stop(followers.get(1));
       TestCluster.put(leader, "after", "1");
-      cluster.awaitSame(2);
+      cluster.awaitSame(3);
     }
   }
 }
