@@ -58,6 +58,8 @@ final class RatisNode implements AutoCloseable {
   private final ElectionPause electionPause;
   private final LeaderAppends appends;
   private final AtomicLong nextCall = new AtomicLong(1);
+  /** Guarded by this, so that the log is not closed under {@link #finishInstall}. */
+  private boolean closed;
 
   private RatisNode(
       RaftServer server, RaftServer.Division division, RatisStateMachine machine, PeerRpc.Parts parts, Path directory) {
@@ -238,9 +240,9 @@ final class RatisNode implements AutoCloseable {
    * second announcement, but the leader sends none if this member's log, with entries of a lost term, overlaps its own.
    * Both would then wait forever.
    */
-  void finishInstall() throws IOException {
+  synchronized void finishInstall() throws IOException {
     Optional<TermIndex> first = machine.unfinishedInstall();
-    if (first.isPresent() && memberRole() instanceof MemberRole.Following(long term, long leader)) {
+    if (!closed && first.isPresent() && memberRole() instanceof MemberRole.Following(long term, long leader)) {
       server.installSnapshot(InstallSnapshotRequestProto.newBuilder()
           .setServerRequest(RaftRpcRequestProto.newBuilder()
               .setRequestorId(MemberIds.of(leader).toByteString())
@@ -259,6 +261,9 @@ final class RatisNode implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    synchronized (this) {
+      closed = true;
+    }
     RatisInternals.stopCacheEviction(division.getRaftLog());
     server.close();
   }

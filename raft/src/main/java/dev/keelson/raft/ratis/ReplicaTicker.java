@@ -147,11 +147,6 @@ final class ReplicaTicker {
       node.finishInstall();
     } catch (IOException refused) {
       LOG.info("failed to finish installing the checkpoint; will retry: {}", refused.toString());
-    } catch (RuntimeException failed) {
-      // A stop closes the log without waiting for this call. The next start continues from the checkpoint.
-      if (node.isAlive()) {
-        throw failed;
-      }
     }
   }
 
