@@ -109,7 +109,7 @@ final class RatisStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
-    failpoints.accept(Failpoint.BEFORE_CONFIGURATION_APPLY);
+    failpoints.accept(Failpoint.AFTER_CONFIGURATION_SAVE);
   }
 
   @Override

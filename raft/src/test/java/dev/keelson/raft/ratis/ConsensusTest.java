@@ -96,7 +96,7 @@ final class ConsensusTest {
       arm(inCheckpoint, id -> id > newest);
       long learner = cluster.addLearner();
       recover();
-      arm(Failpoint.BEFORE_CONFIGURATION_APPLY, id -> id <= lastFounder);
+      arm(Failpoint.AFTER_CONFIGURATION_SAVE, id -> id <= lastFounder);
       cluster.promote(learner);
       recover();
       Await.until("it votes", () -> cluster.all().stream().allMatch(member -> member.replica().isVoter(learner)),

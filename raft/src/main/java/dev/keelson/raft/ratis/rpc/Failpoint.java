@@ -18,6 +18,6 @@ public enum Failpoint {
   BEFORE_CHECKPOINT_FETCH,
   /** A checkpoint has replaced the state, and Ratis does not know yet. */
   AFTER_CHECKPOINT_INSTALL,
-  /** A configuration, which can be a joint one, is committed. */
-  BEFORE_CONFIGURATION_APPLY
+  /** A configuration, which can be a joint one, is committed and saved, but its entry is not applied. */
+  AFTER_CONFIGURATION_SAVE
 }
