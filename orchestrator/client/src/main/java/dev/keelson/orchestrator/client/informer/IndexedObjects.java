@@ -32,6 +32,8 @@ final class IndexedObjects implements Indexer {
   private final LazyIndex byLabel = new LazyIndex(byKey, Labels::of, ObjectKey::namespace);
   private final LazyIndex bySelector = new LazyIndex(byKey, Labels::selector, ObjectKey::namespace);
   private final LazyIndex byUid = new LazyIndex(byKey, object -> Map.of("", ApiObject.of(object).uid()), _ -> "");
+  private final LazyIndex orphans = new LazyIndex(byKey,
+      object -> ApiObject.of(object).controller().isEmpty() ? Map.of("", "") : Map.of(), ObjectKey::namespace);
 
   /** Returns the previous object. */
   Optional<ObjectNode> put(ObjectNode object) {
@@ -68,6 +70,7 @@ final class IndexedObjects implements Indexer {
     byLabel.changed(key, before, after);
     bySelector.changed(key, before, after);
     byUid.changed(key, before, after);
+    orphans.changed(key, before, after);
   }
 
   private static boolean hasSameOwnersAndNode(ObjectNode one, ObjectNode other) {
@@ -145,6 +148,11 @@ final class IndexedObjects implements Indexer {
       }
     }
     return controlled;
+  }
+
+  @Override
+  public List<ObjectNode> orphansIn(String namespace) {
+    return locked(() -> objects(orphans.find(namespace, "", "").stream()));
   }
 
   @Override

@@ -42,6 +42,11 @@ public interface Indexer {
 
   List<ObjectNode> controlledBy(String ownerUid);
 
+  /** Returns the objects of a namespace that have no controller. */
+  default List<ObjectNode> orphansIn(String namespace) {
+    return inNamespace(namespace).stream().filter(object -> ApiObject.of(object).controller().isEmpty()).toList();
+  }
+
   /** Returns the objects with any owner reference to this UID. */
   default List<ObjectNode> ownedBy(String ownerUid) {
     return all().stream().filter(object -> ApiObject.of(object).metadata().ownerReferences().stream()

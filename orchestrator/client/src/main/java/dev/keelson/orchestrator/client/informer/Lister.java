@@ -63,6 +63,11 @@ public final class Lister<T extends ApiObject> {
     return new Views(indexer.controlledBy(ownerUid));
   }
 
+  /** Returns the objects of a namespace that have no controller. */
+  public List<T> orphansIn(String namespace) {
+    return new Views(indexer.orphansIn(namespace));
+  }
+
   /** Returns the objects with any owner reference to this UID. */
   public List<T> ownedBy(String ownerUid) {
     return new Views(indexer.ownedBy(ownerUid));

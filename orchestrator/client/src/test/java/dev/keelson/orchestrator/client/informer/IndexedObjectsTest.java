@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import dev.keelson.seeds.Seeds;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,12 +53,17 @@ final class IndexedObjectsTest {
         service.editMetadata().setNamespace(key.namespace()).setName(key.name()).setUid("u" + random.nextInt(40))
             .setLabels(labels(random));
         service.editSpec().setSelector(labels(random));
+        if (random.nextBoolean()) {
+          service.editMetadata().editOwnerReferences()
+              .add(OwnerReference.empty().setUid("owner").setController(random.nextBoolean()));
+        }
         var _ = indexed.put(service.tree());
       }
       if (step >= firstQuery) {
         var labels = labels(random);
         same(plain.labelled(key.namespace(), labels), indexed.labelled(key.namespace(), labels));
         same(plain.selecting(key.namespace(), labels), indexed.selecting(key.namespace(), labels));
+        same(plain.orphansIn(key.namespace()), indexed.orphansIn(key.namespace()));
         var uid = "u" + random.nextInt(40);
         assertEquals(plain.hasUid(uid), indexed.hasUid(uid));
         assertEquals(plain.size(), indexed.size());

@@ -4,7 +4,6 @@ import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.pods.Adoption;
 import dev.keelson.orchestrator.controller.pods.Expectations;
-import dev.keelson.orchestrator.controller.pods.Orphans;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.selector.LabelSelector;
@@ -18,14 +17,12 @@ import java.util.stream.Stream;
 final class DaemonPods {
   private final Lister<DaemonSet> sets;
   private final Lister<Pod> pods;
-  private final Orphans<Pod> orphans;
   private final Adoption<Pod> adoption;
   private final Expectations expectations;
 
   DaemonPods(ControllerContext context) {
     sets = context.informers().of(DaemonSet.TYPE);
     pods = context.informers().of(Pod.TYPE);
-    orphans = new Orphans<>(pods);
     adoption = new Adoption<>(context.client(), DaemonSet.TYPE, Pod.TYPE);
     expectations = new Expectations(pods, context.clock());
   }
@@ -36,7 +33,6 @@ final class DaemonPods {
 
   /** Must be called for each added or changed pod, before any key is added to the queue. */
   void observe(Pod pod) {
-    orphans.observe(pod);
     OwnerReferences.controllerKey(pod, DaemonSet.TYPE).ifPresent(set -> expectations.observeChild(set, pod));
   }
 
@@ -47,7 +43,7 @@ final class DaemonPods {
 
   List<DaemonPod> claimPods(DaemonSet set) {
     var candidates = new ArrayList<>(pods.controlledBy(set.uid()));
-    candidates.addAll(orphans.in(set.namespace()));
+    candidates.addAll(pods.orphansIn(set.namespace()));
     return adoption.claim(set, LabelSelector.of(set.spec().selector()), candidates).stream()
         .map(DaemonPod::new)
         .toList();

@@ -57,7 +57,6 @@ public final class DaemonSetController implements Controller {
   @Override
   public void watch(Sources sources) {
     sources.onEach(DaemonSet.TYPE);
-    sources.on(ControllerRevision.TYPE, (_, after) -> after.ifPresent(revisions::observe));
     sources.on(Pod.TYPE, (before, after) -> {
       after.ifPresent(pods::observe);
       Stream.of(before, after).flatMap(Optional::stream).flatMap(pods::setsOf).distinct().forEach(sources::enqueue);

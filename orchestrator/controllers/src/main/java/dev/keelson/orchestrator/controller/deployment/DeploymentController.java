@@ -9,7 +9,6 @@ import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.UpdateBatcher;
 import dev.keelson.orchestrator.controller.pods.Adoption;
 import dev.keelson.orchestrator.controller.pods.Expectations;
-import dev.keelson.orchestrator.controller.pods.Orphans;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pod.PodPhases;
@@ -28,7 +27,6 @@ public final class DeploymentController implements Controller {
   private final Lister<Deployment> deployments;
   private final Lister<ReplicaSet> sets;
   private final Lister<Pod> pods;
-  private final Orphans<ReplicaSet> orphans;
   private final Expectations expectations;
   private final Adoption<ReplicaSet> adoption;
   private final UpdateBatcher batcher;
@@ -39,7 +37,6 @@ public final class DeploymentController implements Controller {
     deployments = context.informers().of(Deployment.TYPE);
     sets = context.informers().of(ReplicaSet.TYPE);
     pods = context.informers().of(Pod.TYPE);
-    orphans = new Orphans<>(sets);
     expectations = new Expectations(sets, context.clock());
     adoption = new Adoption<>(context.client(), Deployment.TYPE, ReplicaSet.TYPE);
     batcher = new UpdateBatcher(context.clock());
@@ -66,7 +63,6 @@ public final class DeploymentController implements Controller {
   }
 
   private Stream<ObjectKey> ownersOf(ReplicaSet set) {
-    orphans.observe(set);
     OwnerReferences.controllerKey(set, Deployment.TYPE).ifPresent(key -> expectations.observeChild(key, set));
     return OwnerReferences.controllerOrAdopters(set, deployments, DeploymentController::selector);
   }
@@ -103,7 +99,7 @@ public final class DeploymentController implements Controller {
 
   private Rollout observe(Deployment deployment) {
     var candidates = new ArrayList<>(sets.controlledBy(deployment.uid()));
-    candidates.addAll(orphans.in(deployment.namespace()));
+    candidates.addAll(sets.orphansIn(deployment.namespace()));
     var rollout = Rollout.of(deployment, adoption.claim(deployment, selector(deployment), candidates));
     return rollout.withOldPodsRunning(rollout.recreates() && rollout.old().stream()
         .flatMap(set -> pods.controlledBy(set.uid()).stream())

@@ -4,7 +4,6 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.pods.Adoption;
-import dev.keelson.orchestrator.controller.pods.Orphans;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.status.Reason;
@@ -22,7 +21,6 @@ public final class RevisionKeeper {
 
   private final ApiClient client;
   private final Lister<ControllerRevision> cached;
-  private final Orphans<ControllerRevision> orphans;
   private final Adoption<ControllerRevision> adoption;
   private final Naming naming;
 
@@ -38,20 +36,14 @@ public final class RevisionKeeper {
   public RevisionKeeper(ApiClient client, ObjectType<?> sets, Lister<ControllerRevision> revisions, Naming naming) {
     this.client = client;
     this.cached = revisions;
-    this.orphans = new Orphans<>(revisions);
     this.adoption = new Adoption<>(client, sets, ControllerRevision.TYPE);
     this.naming = naming;
-  }
-
-  /** Must be called for each added or changed revision. */
-  public void observe(ControllerRevision revision) {
-    orphans.observe(revision);
   }
 
   /** Returns the set's revisions, after creating or renumbering the current one if necessary. */
   public Revisions sync(RevisionOwner set) {
     var candidates = new ArrayList<>(cached.controlledBy(set.object().uid()));
-    candidates.addAll(orphans.in(set.object().namespace()));
+    candidates.addAll(cached.orphansIn(set.object().namespace()));
     var known = adoption.claim(set.object(), LabelSelector.of(set.selector()), candidates);
     int collisions = set.collisions();
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {

@@ -6,7 +6,6 @@ import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.pods.Adoption;
 import dev.keelson.orchestrator.controller.pods.Expectations;
-import dev.keelson.orchestrator.controller.pods.Orphans;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.selector.LabelSelector;
@@ -24,7 +23,6 @@ final class JobPods {
   private final ApiClient client;
   private final Lister<Job> jobs;
   private final Lister<Pod> pods;
-  private final Orphans<Pod> orphans;
   private final Adoption<Pod> adoption;
   private final Expectations expectations;
   private final JobMemory memory;
@@ -33,7 +31,6 @@ final class JobPods {
     this.client = context.client();
     this.jobs = context.informers().of(Job.TYPE);
     this.pods = context.informers().of(Pod.TYPE);
-    this.orphans = new Orphans<>(pods);
     this.adoption = new Adoption<>(client, Job.TYPE, Pod.TYPE);
     this.expectations = new Expectations(pods, context.clock());
     this.memory = memory;
@@ -45,7 +42,6 @@ final class JobPods {
 
   /** Must be called for each added or changed pod, before any key is added to the queue. */
   void observePod(Pod pod) {
-    orphans.observe(pod);
     OwnerReferences.controllerKey(pod, Job.TYPE).ifPresent(job -> expectations.observeChild(job, pod));
   }
 
@@ -101,7 +97,7 @@ final class JobPods {
 
   private List<JobPod> claimPods(Job job, Collection<Pod> known) {
     var candidates = new ArrayList<>(known);
-    candidates.addAll(orphans.in(job.namespace()));
+    candidates.addAll(pods.orphansIn(job.namespace()));
     return adoption.claim(job, selector(job), candidates).stream().map(JobPod::new).toList();
   }
 }

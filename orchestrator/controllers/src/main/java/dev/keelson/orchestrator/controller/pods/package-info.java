@@ -4,9 +4,8 @@
  *
  * <p>Start at {@link dev.keelson.orchestrator.controller.pods.Pods} for the state, and at
  * {@link dev.keelson.orchestrator.controller.pods.AdoptionPlan} for ownership.
- * {@link dev.keelson.orchestrator.controller.pods.Expectations} and
- * {@link dev.keelson.orchestrator.controller.pods.Orphans} are shared by informer threads and controller workers; the
- * rest runs on the calling worker.
+ * {@link dev.keelson.orchestrator.controller.pods.Expectations} is shared by informer threads and controller workers;
+ * the rest runs on the calling worker.
  *
  * <p>Must not know: which controller uses it, how objects are stored.
  */

@@ -8,7 +8,6 @@ import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.UpdateBatcher;
 import dev.keelson.orchestrator.controller.pods.Adoption;
 import dev.keelson.orchestrator.controller.pods.Expectations;
-import dev.keelson.orchestrator.controller.pods.Orphans;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.controller.pods.Pods;
 import dev.keelson.orchestrator.controller.pods.SurgePods;
@@ -37,7 +36,6 @@ public final class ReplicaController implements Controller {
   private final ControllerContext context;
   private final Lister<ReplicaSet> owners;
   private final Lister<Pod> pods;
-  private final Orphans<Pod> orphans;
   private final Expectations expectations;
   private final Adoption<Pod> adoption;
   private final ReplicaActions actions;
@@ -48,7 +46,6 @@ public final class ReplicaController implements Controller {
     this.context = context;
     owners = context.informers().of(kind.type());
     pods = context.informers().of(Pod.TYPE);
-    orphans = new Orphans<>(pods);
     expectations = new Expectations(pods, context.clock());
     adoption = new Adoption<>(context.client(), kind.type(), Pod.TYPE);
     actions = new ReplicaActions(context, expectations);
@@ -106,7 +103,6 @@ public final class ReplicaController implements Controller {
 
   /** The pod's controller, or without one the owners that may adopt it. */
   private Stream<ObjectKey> ownersOf(Pod pod) {
-    orphans.observe(pod);
     OwnerReferences.controllerKey(pod, owners.type()).ifPresent(key -> expectations.observeChild(key, pod));
     return OwnerReferences.controllerOrAdopters(pod, owners, kind::selector);
   }
@@ -146,7 +142,7 @@ public final class ReplicaController implements Controller {
 
   private List<Pod> claimActive(ReplicaSet owner, List<Pod> controlled) {
     var candidates = new ArrayList<>(controlled);
-    candidates.addAll(orphans.in(owner.namespace()));
+    candidates.addAll(pods.orphansIn(owner.namespace()));
     candidates.removeIf(pod -> !Pods.isActive(pod));
     return adoption.claim(owner, kind.selector(owner), candidates);
   }

@@ -11,7 +11,6 @@ import dev.keelson.orchestrator.controller.history.RevisionKeeper;
 import dev.keelson.orchestrator.controller.history.RevisionKeeper.Revisions;
 import dev.keelson.orchestrator.controller.history.RevisionOwner;
 import dev.keelson.orchestrator.controller.pods.Adoption;
-import dev.keelson.orchestrator.controller.pods.Orphans;
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
 import dev.keelson.orchestrator.controller.pods.PodWriter;
 import dev.keelson.orchestrator.controller.pods.SlowStart;
@@ -27,7 +26,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -37,7 +35,6 @@ public final class StatefulSetController implements Controller {
   private final InstantSource clock;
   private final Lister<StatefulSet> sets;
   private final Lister<Pod> pods;
-  private final Orphans<Pod> orphans;
   private final Adoption<Pod> adoption;
   private final RevisionKeeper revisions;
   private final StatefulSetActions actions;
@@ -49,7 +46,6 @@ public final class StatefulSetController implements Controller {
     clock = context.clock();
     sets = context.informers().of(StatefulSet.TYPE);
     pods = context.informers().of(Pod.TYPE);
-    orphans = new Orphans<>(pods);
     adoption = new Adoption<>(client, StatefulSet.TYPE, Pod.TYPE);
     revisions = new RevisionKeeper(client, StatefulSet.TYPE,
         context.informers().of(ControllerRevision.TYPE), Naming.STATEFUL_SET);
@@ -65,11 +61,7 @@ public final class StatefulSetController implements Controller {
   @Override
   public void watch(Sources sources) {
     sources.onEach(StatefulSet.TYPE);
-    sources.on(ControllerRevision.TYPE, (_, after) -> after.ifPresent(revisions::observe));
-    sources.on(Pod.TYPE, (before, after) -> {
-      after.ifPresent(orphans::observe);
-      Stream.of(before, after).flatMap(Optional::stream).flatMap(this::setsOf).distinct().forEach(sources::enqueue);
-    });
+    sources.on(Pod.TYPE, this::setsOf);
     // A new pod may be waiting for the deletion of its predecessor's claim.
     sources.on(PersistentVolumeClaim.TYPE, (before, after) -> {
       if (after.isEmpty()) {
@@ -117,7 +109,7 @@ public final class StatefulSetController implements Controller {
   /** Returns the set's pods by ordinal. Ignores pods with other names, whatever their labels are. */
   private Map<Integer, SetPod> podsOf(StatefulSet set) {
     var candidates = new ArrayList<>(pods.controlledBy(set.uid()));
-    candidates.addAll(orphans.in(set.namespace()));
+    candidates.addAll(pods.orphansIn(set.namespace()));
     candidates.removeIf(pod -> SetPod.ordinal(set.name(), pod.name()).isEmpty());
     var byOrdinal = new HashMap<Integer, SetPod>();
     for (var pod : adoption.claim(set, LabelSelector.of(set.spec().selector()), candidates)) {
