@@ -27,6 +27,7 @@ import dev.keelson.orchestrator.operations.manifests.ManifestWatcher;
 import dev.keelson.orchestrator.operations.shared.SharedSettings;
 import dev.keelson.orchestrator.operations.status.FailoverFindings;
 import dev.keelson.orchestrator.operations.status.MemberRoutes;
+import dev.keelson.orchestrator.operations.status.ProtectionFindings;
 import dev.keelson.orchestrator.operations.status.ServerFacts;
 import dev.keelson.orchestrator.operations.upgrade.ServerUpgrades;
 import dev.keelson.orchestrator.operations.volume.OwnApi;
@@ -96,6 +97,9 @@ public final class ServerCommand implements Callable<Integer> {
 
   @Mixin
   Failover failover = new Failover();
+
+  @Mixin
+  ProtectionFlags protections = new ProtectionFlags();
 
   @Option(names = "--scheduler", paramLabel = "BOOL", arity = "0..1", defaultValue = "true", fallbackValue = "true",
       description = "Run the built-in scheduler, which is active on the elected server (default: ${DEFAULT-VALUE}).")
@@ -217,6 +221,7 @@ public final class ServerCommand implements Callable<Integer> {
           new ServerPeers(server, started.join().member().members(), servers), closer,
           lease -> Takeover.fenced(servers, new StoreFence(started.join().store(), lease.name(), identity)));
       started.join().member().reports().extend(report -> FailoverFindings.addMode(report, failover.mode));
+      started.join().member().reports().extend(report -> ProtectionFindings.addNames(report, protections.names()));
       new ServerUpgrades(started.join().member(), settings, flags.adminKubeconfig(certDir))
           .startOnServer(server, closer);
       closer.add(MemberRoutes.addTo(server.routes(), started.join().member(), new ServerFacts(

@@ -5,6 +5,7 @@ import static dev.keelson.setup.config.Program.SERVER;
 
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.join.JoinToken;
+import dev.keelson.orchestrator.client.join.Protection;
 import dev.keelson.orchestrator.value.IpNumber;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.setup.config.DataGuard;
@@ -177,7 +178,8 @@ final class ConfigPlan {
     if (result.server("failover").equals(Optional.of("fast"))) {
       result = withDefault(result, "rebalance", "true");
     }
-    return withDefault(result, "list-removed-versions", "false");
+    result = withDefault(result, "list-removed-versions", "false");
+    return withDefault(result, Protection.FLAG, String.join(",", Protection.texts()));
   }
 
   private static MachineConfig withDefault(MachineConfig config, String flag, String value) {

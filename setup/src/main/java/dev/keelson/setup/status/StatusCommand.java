@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.operations.status.Health;
+import dev.keelson.orchestrator.operations.status.ProtectionFindings;
 import dev.keelson.orchestrator.operations.status.Report;
 import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.setup.machine.MachineLayout;
@@ -98,7 +99,12 @@ public abstract class StatusCommand implements Callable<Integer> {
   private Report check() throws IOException, InterruptedException {
     var report = new Report(SystemTime.CLOCK.instant());
     switch (target()) {
-      case Target.Kubeconfigs cluster -> ClusterCheck.run(report, cluster, timeout);
+      case Target.Kubeconfigs cluster -> {
+        ClusterCheck.run(report, cluster, timeout);
+        if (kubeconfig == null && localCluster().filter(local -> local.files().equals(cluster.files())).isPresent()) {
+          report.document().remove(ProtectionFindings.OFF); // its nodes are one machine, and it has no such setting
+        }
+      }
       case Target.Server server -> ClusterCheck.run(report, server, timeout);
       case Target.Node(var installation) -> NodeCheck.run(report, installation, timeout);
     }

@@ -44,7 +44,7 @@ public final class SharedSettings {
       "enable-admission-plugins", "disable-admission-plugins", "runtime-config", "api-virtual-address",
       "pod-network", "disable-network-policy", "disable-kube-proxy", "disable",
       "history-retention", "history-max-bytes", "history-include", "console", "emulated-version",
-      "disable-force-detach-on-timeout", "failover", "rebalance", "list-removed-versions")).toList();
+      "disable-force-detach-on-timeout", "failover", "rebalance", "list-removed-versions", "protections")).toList();
 
   /** The values assumed if the record was written by a version without these flags. */
   private static final Map<String, String> UNRECORDED = Map.ofEntries(
@@ -52,11 +52,11 @@ public final class SharedSettings {
       entry("history-retention", "24h"), entry("history-max-bytes", "64Mi"), entry("history-include", ""),
       entry("console", "true"), entry("emulated-version", ""), entry("disable-force-detach-on-timeout", "false"),
       entry("disable", ""), entry("failover", "kubernetes"), entry("rebalance", "false"),
-      entry("list-removed-versions", "true"));
+      entry("list-removed-versions", "true"), entry("protections", ""));
 
   /** Lists whose order has no meaning. */
   private static final Set<String> UNORDERED =
-      Set.of("enable-admission-plugins", "disable-admission-plugins", "history-include", "disable");
+      Set.of("enable-admission-plugins", "disable-admission-plugins", "history-include", "disable", "protections");
 
   private final CommandSpec command;
 

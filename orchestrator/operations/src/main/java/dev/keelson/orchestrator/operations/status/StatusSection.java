@@ -10,6 +10,7 @@ public interface StatusSection {
   static List<StatusSection> all() {
     return List.of(
         new FailoverFindings(),
+        new ProtectionFindings(),
         new RepairFindings(),
         new BackupFindings(),
         new VolumeFindings(),
