@@ -317,7 +317,7 @@ final class ArchitectureTest {
   /** The protocols of the other classes prescribe SHA-1, SHA-512 or MD5. */
   @ArchTest
   static final ArchRule one_class_sets_up_sha256 = noClasses()
-      .that(not(named("Sha256", "MemberIds", "http.Handshake", "discovery.EncodedDiscovery", "S3Target")))
+      .that(not(named("Sha256", "MemberIds", "http.Handshake", "discovery.EncodedDiscovery", "S3Requests")))
       .should().callMethod(MessageDigest.class, "getInstance", String.class);
 
   @ArchTest

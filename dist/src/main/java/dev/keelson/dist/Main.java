@@ -6,6 +6,7 @@ import dev.keelson.agent.program.AgentCommand;
 import dev.keelson.agent.program.AgentTraining;
 import dev.keelson.agent.program.CrictlCommand;
 import dev.keelson.agent.program.HollowCommand;
+import dev.keelson.agent.program.RepositoryJobCommand;
 import dev.keelson.agent.program.TokenCommand;
 import dev.keelson.commands.addons.AddonsCommand;
 import dev.keelson.commands.console.ConsoleCommand;
@@ -26,6 +27,7 @@ import dev.keelson.orchestrator.program.ControllersCommand;
 import dev.keelson.orchestrator.program.SchedulerCommand;
 import dev.keelson.orchestrator.program.ServerCommand;
 import dev.keelson.orchestrator.program.Versions;
+import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.setup.backup.BackupCommand;
 import dev.keelson.setup.certs.CertsCommand;
 import dev.keelson.setup.config.ConfigOption;
@@ -149,6 +151,9 @@ public final class Main implements Callable<Integer> {
     // lib/upgrade.sh calls this. It is no subcommand, so that help and completion do not offer it.
     if (name.equals(HealthWait.NAME)) {
       return withErrorHandlers(new CommandLine(new HealthWait())).execute(rest.toArray(String[]::new));
+    }
+    if (name.equals(Job.COMMAND)) { // servers call this
+      return withErrorHandlers(new CommandLine(new RepositoryJobCommand())).execute(rest.toArray(String[]::new));
     }
     // lib/lab/bin/minikube calls this. It is no subcommand, because it exists only in the shell of "keelson lab".
     var minikube = name.equals("minikube") ? Minikube.commandLine(System.getenv(), Main::execute)

@@ -7,13 +7,18 @@ import dev.keelson.agent.node.join.RotationFollower;
 import dev.keelson.agent.node.join.ServingCertificate;
 import dev.keelson.agent.server.NodeServer;
 import dev.keelson.agent.volume.Volumes;
+import dev.keelson.agent.volume.backup.Gateway;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
+import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.account.AccountTransport;
+import dev.keelson.orchestrator.client.https.Kubeconfig;
+import dev.keelson.orchestrator.client.https.ServerRing;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.client.liveness.KernelProbe;
 import dev.keelson.orchestrator.client.liveness.Machines;
 import dev.keelson.orchestrator.client.tunnel.TunnelClient;
+import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.NodeRotation;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import java.io.IOException;
@@ -48,6 +53,17 @@ record NodeAccess(Transport own, Transport cluster) {
   static TunnelClient tunnel(AgentSettings settings, InetSocketAddress listening) throws IOException {
     return TunnelClient.start(
         settings.name(), listening, settings.cluster().kubeconfigs(), settings.cluster().servers().learned());
+  }
+
+  /** Returns the server that this node uses, or another one if that is down. */
+  static Gateway gateway(AgentSettings settings) throws IOException {
+    var kubeconfigs = settings.cluster().kubeconfigs();
+    try (var servers = ServerRing.read(kubeconfigs, settings.cluster().servers().learned(), "kubelet")) {
+      var _ = servers.send(new Transport.Request("GET", "/api", "", new byte[0]));
+      return new Gateway(servers.url(), Certificates.pem(Kubeconfig.authorities(kubeconfigs.getFirst())));
+    } catch (Unreachable failed) {
+      throw new IOException("cannot reach a server: " + failed.getMessage(), failed);
+    }
   }
 
   static PeerProbes peerProbes(AgentSettings settings, Lister<Node> nodes) {

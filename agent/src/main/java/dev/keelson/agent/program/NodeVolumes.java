@@ -42,7 +42,8 @@ record NodeVolumes(AgentSettings settings, ApiClient cluster, BackupPods pods, V
     var homes = pods.equipment().volumes().homes();
     var flags = settings.volumes();
     var backups = new Backups(new Backups.Settings(homes.directory().resolve(".backups"), flags.bandwidth(),
-        flags.pauseLimit(), flags.hookLimit()), homes, new Jail(homes.directory()), pods);
+        flags.pauseLimit(), flags.hookLimit()), homes, new Jail(homes.directory()), pods,
+        () -> NodeAccess.gateway(settings));
     try {
       backups.recover();
     } catch (IOException failed) {

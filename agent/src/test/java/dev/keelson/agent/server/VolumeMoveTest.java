@@ -11,6 +11,7 @@ import dev.keelson.agent.linux.NativeLinux;
 import dev.keelson.agent.linux.Privilege;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.volume.backup.Backups;
+import dev.keelson.agent.volume.backup.Gateway;
 import dev.keelson.agent.volume.backup.PodControl;
 import dev.keelson.agent.volume.files.Mounting;
 import dev.keelson.agent.volume.home.VolumeHomes;
@@ -380,7 +381,7 @@ final class VolumeMoveTest {
         });
     var backups = new Backups(
         new Backups.Settings(directory.resolve("state"), 0, Duration.ZERO, Duration.ZERO), homes,
-        new Jail(homes.directory()), noPods);
+        new Jail(homes.directory()), noPods, Gateway.Finder.NONE);
     return parts.add(VolumeJobs.start(new JobContext() {
       @Override
       public String nodeName() {

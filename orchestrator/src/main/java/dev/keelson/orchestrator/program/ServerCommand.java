@@ -18,6 +18,7 @@ import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.backup.ScheduleFlags;
 import dev.keelson.orchestrator.operations.backup.ScheduledBackups;
 import dev.keelson.orchestrator.operations.backup.ServerFiles;
+import dev.keelson.orchestrator.operations.backup.gateway.ResticGateway;
 import dev.keelson.orchestrator.operations.diagnosis.FindingRoutes;
 import dev.keelson.orchestrator.operations.diagnosis.WhyRoutes;
 import dev.keelson.orchestrator.operations.files.FileRoutes;
@@ -31,6 +32,7 @@ import dev.keelson.orchestrator.operations.status.ProtectionFindings;
 import dev.keelson.orchestrator.operations.status.ServerFacts;
 import dev.keelson.orchestrator.operations.upgrade.ServerUpgrades;
 import dev.keelson.orchestrator.operations.volume.OwnApi;
+import dev.keelson.orchestrator.operations.volume.RepositoryTickets;
 import dev.keelson.orchestrator.operations.volume.SizedClaims;
 import dev.keelson.orchestrator.operations.volume.TransferDriver;
 import dev.keelson.orchestrator.program.controllers.ControllerFlags;
@@ -45,6 +47,7 @@ import dev.keelson.orchestrator.storage.local.StoreFence;
 import dev.keelson.orchestrator.storage.local.StoreServers;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.value.IpSyntax;
+import dev.keelson.orchestrator.volume.data.Repository;
 import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -254,6 +257,8 @@ public final class ServerCommand implements Callable<Integer> {
     var client = new RestClient(closer.add(new OwnApi(server.transport(User.SERVER), kubeconfig)));
     closer.add(TransferDriver.start(client, member.members()::leads, SystemRandom.seeded()));
     closer.add(SizedClaims.start(client, member.members()::leads));
+    var tickets = new RepositoryTickets(server.client(User.SERVER), SystemTime.CLOCK);
+    server.mount(Repository.GATEWAY_PATH, closer.add(new ResticGateway(tickets)));
   }
 
   private static ManifestWatcher watchManifests(Settings settings, RunningMember member, ApiServer server) {

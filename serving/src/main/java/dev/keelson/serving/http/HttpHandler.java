@@ -15,6 +15,11 @@ public interface HttpHandler {
     admitted.run();
   }
 
+  /** The limit for the body of an HTTP/2 request with this undecoded target; {@code usual} is the server's. */
+  default int bodyBytesMax(CharSequence target, int usual) {
+    return usual;
+  }
+
   /** Answers a request whose body is larger than the limit; the body is not available. */
   default void refuseBody(HttpCall call) {
     call.respond(413, "text/plain; charset=utf-8", "413 Request Entity Too Large".getBytes(StandardCharsets.US_ASCII));

@@ -4,24 +4,20 @@ import dev.keelson.agent.linux.Removal;
 import dev.keelson.agent.volume.home.VolumeHomes;
 import dev.keelson.agent.volume.jail.Jail;
 import dev.keelson.base.worker.Threads;
-import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.CheckResult;
 import dev.keelson.orchestrator.volume.data.Job;
-import dev.keelson.orchestrator.volume.data.JobItem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +27,7 @@ public final class Backups {
 
   private final Settings settings;
   private final VolumeHomes homes;
-  private final Jail jail;
+  private final Repositories repositories;
   private final Pause pause;
   private final Clones clones;
   private final Path cache;
@@ -48,14 +44,14 @@ public final class Backups {
    */
   public record Settings(Path state, long bandwidth, Duration pauseLimit, Duration hookLimit) {}
 
-  public Backups(Settings settings, VolumeHomes homes, Jail jail, PodControl pods) {
+  public Backups(Settings settings, VolumeHomes homes, Jail jail, PodControl pods, Gateway.Finder gateways) {
     this.settings = settings;
     this.homes = homes;
-    this.jail = jail;
     this.pause = new Pause(settings.state().resolve("pause.json"), settings.pauseLimit(), homes.gate(), pods,
         new PauseHooks(pods, settings.hookLimit()));
     this.clones = new Clones(homes.directory().resolve(".clones"), jail);
     this.cache = settings.state().resolve("cache");
+    this.repositories = new Repositories(jail, cache, settings.bandwidth(), gateways, false);
     this.testRestoreDirectory = settings.state().resolve("rehearsal");
     this.mounts = new RepositoryMounts(settings.state().resolve("mounts.json"));
   }
@@ -112,7 +108,7 @@ public final class Backups {
     Files.createDirectories(settings.state());
     var fileSystems = new ArrayList<>(List.of(settings.state(), volumes, volumes.resolveSibling(".")));
     for (var item : job.items()) {
-      var restic = restic(job, item);
+      var restic = repositories.open(job, item);
       var data = homes.open(homes.home(item.volume()), item.sized());
       fileSystems.add(data);
       var cgroups = pause.cgroups(item.volume());
@@ -177,68 +173,26 @@ public final class Backups {
     }
   }
 
-  /**
-   * Removes snapshots and the data that only they use. Those that are gone already are ignored. Returns a {@code
-   * warning} if only the snapshots could be removed.
-   */
+  /** See {@link Repositories#forget}. */
   public Map<String, String> forget(Job job) throws IOException, InterruptedException {
-    var results = new HashMap<String, String>();
     try {
-      for (var item : job.items()) {
-        forget(restic(job, item), item).ifPresent(warning -> results.put("warning", warning));
-      }
-      return results;
+      return repositories.forget(job);
     } finally {
       deleteCache();
-    }
-  }
-
-  private static Optional<String> forget(Restic restic, JobItem item) throws IOException, InterruptedException {
-    var kept = item.handling().kept();
-    var present = restic.existing(Stream.concat(item.snapshots().stream(), kept.stream()).toList())
-        .orElseThrow(() -> new IOException(ResticErrors.vanished(restic.location(), item.volume())));
-    if (!present.containsAll(kept)) {
-      throw new IOException(restic.location() + " lacks a snapshot that must stay; run \"keelson backup verify\"");
-    }
-    var expired = present.stream().filter(id -> !kept.contains(id)).toList();
-    try {
-      restic.forget(expired, true);
-      return Optional.empty();
-    } catch (IOException failed) {
-      // restic prunes nothing beside a damaged snapshot, but the catalog must still learn which ones are gone.
-      if (!restic.existing(expired).equals(Optional.of(List.<String>of()))) {
-        throw failed;
-      }
-      return Optional.of("the space of the deleted snapshots was not freed: " + failed.getMessage());
     }
   }
 
   /** Runs a CHECK or REHEARSE job, and returns the {@link CheckResult} of each volume in JSON. */
   public Map<String, String> check(Job job, Consumer<String> progress) throws IOException, InterruptedException {
-    var results = new HashMap<String, String>();
     try {
-      for (var item : job.items()) {
-        results.put(item.volume(), RecordJson.write(check(job, item, progress)).toString());
-      }
-      return results;
+      return job.kind() == Job.Kind.CHECK ? repositories.check(job, progress)
+          : repositories.rehearse(job, progress, (check, snapshot) -> {
+            awaitRecovery();
+            return new TestRestore(check, testRestoreDirectory, homes).execute(snapshot);
+          });
     } finally {
       deleteCache();
     }
-  }
-
-  private CheckResult check(Job job, JobItem item, Consumer<String> progress) throws IOException, InterruptedException {
-    var present = Restic.hasBase(job.repository()) ? restic(job, item).existing(item.snapshots())
-        : Optional.<List<String>>empty();
-    if (present.isEmpty()) {
-      var location = job.repository().base() + "/" + item.volume();
-      return new CheckResult(List.of(), ResticErrors.vanished(location, item.volume()), "", false);
-    }
-    var repositoryCheck = new RepositoryCheck(restic(job, item), progress);
-    if (job.kind() == Job.Kind.REHEARSE && !present.get().isEmpty()) {
-      awaitRecovery();
-      return new TestRestore(repositoryCheck, testRestoreDirectory, homes).execute(present.get().getFirst());
-    }
-    return repositoryCheck.execute(present.get(), item.handling().read(), item.handling().repair()).verdict();
   }
 
   /** Fills an empty directory, and returns the snapshot that it used. The caller watches the disk, and syncs it. */
@@ -247,15 +201,11 @@ public final class Backups {
     var title = "restoring " + item.volume();
     progress.accept(title);
     try {
-      return new SnapshotRestore(restic(job, item), step -> progress.accept(title + ": " + step))
+      return new SnapshotRestore(repositories.open(job, item), step -> progress.accept(title + ": " + step))
           .restoreFirst(item.snapshots(), data);
     } finally {
       deleteCache();
     }
-  }
-
-  private Restic restic(Job job, JobItem item) throws IOException {
-    return new Restic(jail, cache, settings.bandwidth(), job.repository(), item);
   }
 
   private void deleteCache() {

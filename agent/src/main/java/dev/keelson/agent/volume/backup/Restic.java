@@ -9,17 +9,22 @@ import dev.keelson.agent.volume.jail.Jail;
 import dev.keelson.agent.volume.jail.WriteGuard;
 import dev.keelson.base.file.AtomicFile;
 import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.value.RecordJson;
 import dev.keelson.orchestrator.volume.data.JobItem;
 import dev.keelson.orchestrator.volume.data.Repository;
 import dev.keelson.orchestrator.volume.data.RepositoryOptions;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -39,11 +44,13 @@ final class Restic {
   private static final int KIB = 1_024;
   /** A repair copies its packs, of about 16 MiB each, into the jail's memory. */
   private static final int PACKS_AT_ONCE = 4;
+  private static final Duration LOCK_POLL = Duration.ofSeconds(5);
+  private static final int LOCK_POLLS_MAX = 36;
 
-  private final Jail jail;
-  private final Path cacheDirectory;
-  private final long bandwidth;
+  private final Repositories runner;
   private final Repository repository;
+  private final Optional<Gateway> gateway;
+  private final String name;
   private final String password;
   private final String location;
 
@@ -60,14 +67,14 @@ final class Restic {
   /** An element of the output of {@code snapshots}. */
   record Listed(String id) {}
 
-  /** @param cacheDirectory a directory for the cache, which the caller deletes */
-  Restic(Jail jail, Path cacheDirectory, long bandwidth, Repository repository, JobItem item) throws IOException {
-    this.jail = jail;
-    this.cacheDirectory = cacheDirectory;
-    this.bandwidth = bandwidth;
+  /** @param gateway present for an append-only repository */
+  Restic(Repositories runner, Repository repository, Optional<Gateway> gateway, JobItem item) throws IOException {
+    this.runner = runner;
     this.repository = repository;
     this.password = item.password();
-    this.location = repository.base() + "/" + (item.origin().isEmpty() ? item.volume() : item.origin());
+    this.gateway = gateway;
+    this.name = item.repositoryName();
+    this.location = repository.base() + "/" + name;
     if (!item.snapshots().stream().allMatch(ID.asMatchPredicate())) {
       throw new IOException("a snapshot id of volume " + item.volume() + " is malformed; correct it in the ConfigMap"
           + " kube-system/keelson-volume-" + item.volume());
@@ -84,6 +91,10 @@ final class Restic {
 
   String location() {
     return location;
+  }
+
+  boolean isAppendOnly() {
+    return gateway.isPresent();
   }
 
   /** Empty for S3. */
@@ -153,7 +164,7 @@ final class Restic {
     if (!attempt.isEmpty()) {
       arguments.add(tag(attempt));
     }
-    var exit = write(List.of(new Bind(data, DATA, false)), arguments, directory(),
+    var exit = writeWhenUnlocked(List.of(new Bind(data, DATA, false)), arguments, directory(),
         line -> report(line, percent, summaries::add));
     if (summaries.isEmpty() || !(exit.code() == 0 || (live && exit.code() == ResticErrors.INCOMPLETE))) {
       throw ResticErrors.explain(exit, location);
@@ -207,7 +218,7 @@ final class Restic {
 
   void rebuildIndex() throws IOException, InterruptedException {
     var arguments = hasRepairCommand() ? List.of("repair", "index") : List.of("rebuild-index");
-    check(write(List.of(), arguments, Optional.empty(), _ -> { }));
+    check(writeWhenUnlocked(List.of(), arguments, Optional.empty(), _ -> { }));
   }
 
   /** Returns whether the repair worked, which needs restic 0.17. */
@@ -253,6 +264,18 @@ final class Restic {
     }
   }
 
+  /** Like {@link #write}, but waits for a while, if a server may be pruning the repository. */
+  private ProcessResult writeWhenUnlocked(List<Bind> binds, List<String> arguments, Optional<Path> growing,
+      Consumer<String> output) throws IOException, InterruptedException {
+    for (var attempts = Wait.forever().every(LOCK_POLL).start(); ; attempts.awaitNext()) {
+      var exit = write(binds, arguments, growing, output);
+      if (!ResticErrors.isLocked(exit) || !runner.sharesRepositories(repository)
+          || attempts.failures() == LOCK_POLLS_MAX) {
+        return exit;
+      }
+    }
+  }
+
   /** @param growing a directory whose disk must not fill up */
   private ProcessResult write(List<Bind> binds, List<String> arguments, Optional<Path> growing, Consumer<String> output)
       throws IOException, InterruptedException {
@@ -274,7 +297,8 @@ final class Restic {
   /** Removes the locks if all are stale, and returns whether they were. */
   private boolean unlock() throws IOException, InterruptedException {
     for (var id : read("list", "locks").lines().filter(ID.asMatchPredicate()).toList()) {
-      if (!RecordJson.parse(read("cat", "lock", id), ResticLock.class).isStale()) {
+      var lock = RecordJson.parse(read("cat", "lock", id), ResticLock.class);
+      if (!lock.isExpired() && (runner.sharesRepositories(repository) || !lock.isAbandoned())) {
         return false;
       }
     }
@@ -299,31 +323,48 @@ final class Restic {
       throws IOException, InterruptedException {
     var binds = new ArrayList<>(data);
     var environment = new HashMap<>(repository.environment());
-    environment.keySet().removeIf(name -> !name.startsWith("AWS_")); // others can make restic run programs
+    environment.keySet().removeIf(key -> !key.startsWith("AWS_")); // others can make restic run programs
     environment.put("RESTIC_PASSWORD", password);
     environment.put("RESTIC_PROGRESS_FPS", "1");
-    long limit = Math.ceilDiv(bandwidth, KIB);
+    long limit = Math.ceilDiv(runner.bandwidth(), KIB);
     var command = new ArrayList<>(
         List.of("restic", "--limit-upload=" + limit, "--limit-download=" + limit, "--no-lock=" + !writes));
     if (directory().isPresent()) {
       binds.add(new Bind(Path.of(location), "/repository", writes));
       command.addAll(List.of("--repo=/repository", "--no-cache"));
     } else {
-      binds.add(new Bind(Files.createDirectories(cacheDirectory), "/cache", true));
-      environment.put("AWS_DEFAULT_REGION", repository.region());
-      command.add("--repo=s3:" + repository.endpoint() + "/" + location.substring(S3.length()));
-      // restic would otherwise put the bucket into the host name for Amazon and Google.
-      command.addAll(List.of("--option=s3.bucket-lookup=path", "--cache-dir=/cache"));
-      if (!repository.caPem().isEmpty()) {
-        AtomicFile.writePublic(cacheDirectory.resolve("ca.pem"), repository.caPem());
-        command.add("--cacert=/cache/ca.pem");
-      }
+      binds.add(new Bind(Files.createDirectories(runner.cache()), "/cache", true));
+      command.add("--cache-dir=/cache");
+      command.addAll(gateway.isPresent() ? throughGateway(gateway.get(), environment) : inBucket(environment));
     }
     command.addAll(arguments);
     if (arguments.contains("packs")) { // it copies them to its working directory, which in the jail is read-only
       binds.add(new Bind(Jail.find("restic"), "/restic", false));
       command.addAll(0, List.of("sh", "-c", "cd /tmp && exec /restic \"$@\""));
     }
-    return jail.start(binds, environment, command);
+    return runner.jail().start(binds, environment, command);
+  }
+
+  /** Returns the flags for S3, and adds its variables. */
+  private List<String> inBucket(Map<String, String> environment) throws IOException {
+    environment.put("AWS_DEFAULT_REGION", repository.region());
+    // restic would otherwise put the bucket into the host name for Amazon and Google.
+    return withCa(repository.caPem(), "--option=s3.bucket-lookup=path",
+        "--repo=s3:" + repository.endpoint() + "/" + location.substring(S3.length()));
+  }
+
+  /** The ticket is in a variable, which other accounts cannot read. The server holds each upload in memory. */
+  private List<String> throughGateway(Gateway server, Map<String, String> environment) throws IOException {
+    environment.put("RESTIC_REPOSITORY", "rest:https://node:" + URLEncoder.encode(repository.ticket(), UTF_8) + "@"
+        + URI.create(server.url()).getRawAuthority() + Repository.GATEWAY_PATH + name + "/");
+    return withCa(server.caPem(), "--option=rest.connections=4", "--pack-size=4");
+  }
+
+  private List<String> withCa(String pem, String... flags) throws IOException {
+    if (pem.isEmpty()) {
+      return List.of(flags);
+    }
+    AtomicFile.writePublic(runner.cache().resolve("ca.pem"), pem);
+    return Stream.concat(Stream.of(flags), Stream.of("--cacert=/cache/ca.pem")).toList();
   }
 }

@@ -30,7 +30,8 @@ final class ResticErrors {
 
   /** Whether the bucket has responded that it has no such repository. */
   static boolean isAbsent(ProcessResult exit) {
-    return exit.mentions("key does not exist", "repository does not exist") && !exit.mentions("bucket does not exist");
+    return exit.mentions("key does not exist", "repository does not exist", "<config/> does not exist")
+        && !exit.mentions("bucket does not exist");
   }
 
   /** Returns the message for a missing repository of which the catalog has snapshots. */
@@ -64,6 +65,9 @@ final class ResticErrors {
     }
     if (exit.mentions("bucket does not exist")) {
       return new IOException("the bucket of " + repository + " does not exist; create it");
+    }
+    if (exit.mentions("502 bad gateway")) {
+      return new IOException("a server cannot use " + repository + " for this node; see the servers' logs");
     }
     if (exit.mentions("access denied", "access key", "signature", "forbidden")) {
       return new IOException("access to " + repository + " was denied; check the S3 credentials and their permissions");

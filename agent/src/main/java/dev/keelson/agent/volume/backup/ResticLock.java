@@ -15,11 +15,12 @@ record ResticLock(String time, String hostname, long pid) {
   /** restic's own limit. It renews its locks every five minutes. */
   private static final Duration EXPIRY = Duration.ofMinutes(30);
 
-  /** Must be called while the agent runs no restic. */
-  boolean isStale() throws IOException {
-    if (OffsetDateTime.parse(time).toInstant().plus(EXPIRY).isBefore(SystemTime.CLOCK.instant())) {
-      return true;
-    }
+  boolean isExpired() {
+    return OffsetDateTime.parse(time).toInstant().plus(EXPIRY).isBefore(SystemTime.CLOCK.instant());
+  }
+
+  /** Whether a killed restic of this machine has left it. No jailed restic may run here meanwhile. */
+  boolean isAbandoned() throws IOException {
     return hostname.equals(Files.readAllLines(Path.of("/proc/sys/kernel/hostname")).getFirst())
         && ProcessHandle.of(pid).flatMap(holder -> holder.info().command()).filter(path -> path.contains("restic"))
             .isEmpty();

@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Runs the passes of one volume's backup: while its pods run, while they are paused, and afterwards. The job's thread
@@ -66,7 +65,7 @@ final class VolumeBackup {
   private Optional<String> parent(List<String> present, Consumer<String> warn)
       throws IOException, InterruptedException {
     var result = new RepositoryCheck(restic, step -> progress.accept(step + " (" + item.volume() + ")"))
-        .execute(present, item.handling().read(), true);
+        .execute(present, item.handling().read(), !restic.isAppendOnly());
     var problem = result.verdict().problem();
     if (!result.usable()) {
       throw new IOException(problem);
@@ -101,15 +100,17 @@ final class VolumeBackup {
 
   /**
    * Forgets the other snapshots that this backup has saved and, if it has succeeded, those of killed backups before it.
-   * The next prune frees their space.
+   * The next prune frees their space. In an append-only repository, the server does that.
    */
   void keepOnly(Collection<String> good) throws IOException, InterruptedException {
+    if (restic.isAppendOnly()) {
+      return;
+    }
     var attempt = item.handling().attempt();
     var saved = good.isEmpty() || attempt.isEmpty() ? snapshots.stream().map(Restic.Snapshot::id).toList()
         : restic.snapshotsOfAttempt(attempt);
-    var kept = Stream.of(good, item.handling().kept(), item.handling().elsewhere()).flatMap(Collection::stream)
-        .toList();
-    restic.forget(saved.stream().filter(id -> kept.stream().noneMatch(id::startsWith)).toList(), false);
+    var others = saved.stream().filter(id -> good.stream().noneMatch(id::startsWith)).toList();
+    restic.forget(item.handling().withoutKept(others), false);
   }
 
   private void runPass(String action, Path source, Optional<String> parent) throws IOException, InterruptedException {

@@ -85,7 +85,7 @@ public final class Jail {
   /** Returns the path of a program, or throws an error that names its package. */
   public static Path find(String program) throws IOException {
     return SearchPath.find(program, System.getenv().getOrDefault("PATH", SYSTEM_PATH)).orElseThrow(() ->
-        new IOException(program + " is not installed on the node; install the package " + switch (program) {
+        new IOException(program + " is not installed on this machine; install the package " + switch (program) {
           case "bwrap" -> "bubblewrap";
           case "ionice", "choom" -> "util-linux";
           case "nice", "cp" -> "coreutils";

@@ -50,7 +50,7 @@ final class BackupsTest {
 
   private static Backups backups(BackupFixture node, long bandwidth) {
     return new Backups(new Backups.Settings(node.root.resolve("state"), bandwidth, Duration.ofMinutes(1),
-        Duration.ofMinutes(1)), node.homes, new Jail(node.root), node);
+        Duration.ofMinutes(1)), node.homes, new Jail(node.root), node, Gateway.Finder.NONE);
   }
 
   private static Job job(Repository repository, String password, String... snapshots) {
@@ -209,8 +209,8 @@ final class BackupsTest {
   @Test
   void the_lock_of_another_machine_holds_until_it_expires() throws IOException {
     var now = SystemTime.CLOCK.instant();
-    assertFalse(new ResticLock(now.toString(), "elsewhere", 2).isStale());
-    assertTrue(new ResticLock(now.minus(Duration.ofHours(1)).toString(), "elsewhere", 2).isStale());
+    assertFalse(new ResticLock(now.toString(), "elsewhere", 2).isExpired());
+    assertTrue(new ResticLock(now.minus(Duration.ofHours(1)).toString(), "elsewhere", 2).isExpired());
   }
 
   @Test

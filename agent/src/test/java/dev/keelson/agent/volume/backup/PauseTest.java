@@ -133,7 +133,8 @@ final class PauseTest {
     };
     var limit = Duration.ofMinutes(1);
     try {
-      new Backups(new Backups.Settings(state, 0, limit, limit), node.homes, new Jail(node.root), node).recover();
+      new Backups(new Backups.Settings(state, 0, limit, limit), node.homes, new Jail(node.root), node,
+          Gateway.Finder.NONE).recover();
       began.await();
       assertEquals("0", Files.readString(control));
     } finally {

@@ -48,7 +48,7 @@ final class RepositoryDamageTest {
     node = new BackupFixture(directory, "ext4");
     var limit = Duration.ofMinutes(1);
     backups = new Backups(new Backups.Settings(node.root.resolve("state"), 0, limit, limit), node.homes,
-        new Jail(node.root), node);
+        new Jail(node.root), node, Gateway.Finder.NONE);
     fill("file");
   }
 

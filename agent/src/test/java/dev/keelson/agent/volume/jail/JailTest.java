@@ -92,7 +92,7 @@ final class JailTest {
 
   @Test
   void a_missing_program_gets_a_remedy() {
-    assertEquals("no-restic is not installed on the node; install the package no-restic",
+    assertEquals("no-restic is not installed on this machine; install the package no-restic",
         assertThrows(IOException.class, () -> Jail.find("no-restic")).getMessage());
   }
 

@@ -55,13 +55,15 @@ public final class ApiServer implements AutoCloseable {
   private final Semaphore localSlots = new Semaphore(LOCAL_IN_FLIGHT_MAX, true);
   private final HttpServer server;
   private final ApiHandler handler;
+  private final MountedHandler front;
   private final Tls tls;
   private final Wiring wiring;
   private final Closer parts;
 
-  private ApiServer(HttpServer server, ApiHandler handler, Tls tls, Wiring wiring, Closer parts) {
+  private ApiServer(HttpServer server, ApiHandler handler, MountedHandler front, Tls tls, Wiring wiring, Closer parts) {
     this.server = server;
     this.handler = handler;
+    this.front = front;
     this.tls = tls;
     this.wiring = wiring;
     this.parts = parts;
@@ -92,14 +94,14 @@ public final class ApiServer implements AutoCloseable {
     var tls = Tls.of(serving.key(), serving.chain(), keys.callerAuthorities());
     var wiring = new Wiring(store, settings, keys, clock, random, parts);
     var handler = wiring.handler(threads);
-    HttpHandler front =
-        settings.access().console().enabled() ? new ConsoleHandler(new ConsoleFiles(), handler, threads) : handler;
+    var front = new MountedHandler(
+        settings.access().console().enabled() ? new ConsoleHandler(new ConsoleFiles(), handler, threads) : handler);
     var server = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(), front,
         HttpServerLimits.DEFAULT.withBodyBytesMax(BODY_BYTES_MAX),
         CallMetrics.NONE, threads);
     handler.suspension().disconnectWith(() -> server.disconnectClients(GRACE));
     parts.add(wiring.announcer()).start();
-    return new ApiServer(server, handler, tls, wiring, parts);
+    return new ApiServer(server, handler, front, tls, wiring, parts);
   }
 
   /** Presents these certificates on new connections, from clients and to aggregated servers. */
@@ -123,6 +125,11 @@ public final class ApiServer implements AutoCloseable {
   /** Returns the table to which the embedding program adds its own routes. */
   public ProgramRoutes routes() {
     return wiring.routes();
+  }
+
+  /** See {@link MountedHandler}. There is one such handler, and it must authenticate its requests itself. */
+  public void mount(String prefix, HttpHandler own) {
+    front.mount(prefix, own);
   }
 
   /** Returns the authorization check, for routes that check permissions themselves. */

@@ -24,6 +24,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.io.ByteArrayOutputStream;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,7 @@ final class Http2Exchange implements StreamReader, Replier {
     this.stream = stream;
     this.headers = headers;
     this.handler = handler;
-    this.bodyBytesMax = bodyBytesMax;
+    this.bodyBytesMax = handler.bodyBytesMax(Objects.requireNonNullElse(headers.path(), ""), bodyBytesMax);
     this.clientIdentity = clientIdentity;
     this.trackedConnection = trackedConnection;
     this.method = String.valueOf(headers.method());

@@ -169,7 +169,8 @@ public final class ServerRing implements Transport, AutoCloseable {
     return Next.after(period);
   }
 
-  String url() {
+  /** The URL of the server in use. */
+  public String url() {
     return current.url();
   }
 

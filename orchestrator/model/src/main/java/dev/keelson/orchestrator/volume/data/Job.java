@@ -12,8 +12,12 @@ import java.util.List;
  * @param transfer the id of the {@link Transfer} that the job is a step of
  */
 public record Job(String id, Kind kind, String transfer, List<JobItem> items, Repository repository, Peer peer) {
+  /** The hidden command with which a server runs a FORGET or CHECK job itself. */
+  public static final String COMMAND = "repository-job";
+
   public enum Kind {
     BACKUP,
+    /** Deletes snapshots. With a {@link RepositoryOptions#attempt}, it deletes that attempt's leftovers instead. */
     FORGET,
     /** Finds out which snapshots can be restored. Its result is a {@link CheckResult} in JSON. */
     CHECK,

@@ -21,6 +21,11 @@ public record JobItem(String volume, long bytes, boolean sized, String origin, S
     this(volume, bytes, sized, origin, password, snapshots, RepositoryOptions.NONE);
   }
 
+  /** The name of the repository below {@link Repository#base}. */
+  public String repositoryName() {
+    return origin.isEmpty() ? volume : origin;
+  }
+
   @Override
   public String toString() {
     return volume;

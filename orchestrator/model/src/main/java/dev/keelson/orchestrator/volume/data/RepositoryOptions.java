@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.volume.data;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * How a job treats the repository of a volume. Agents of earlier releases ignore it.
@@ -22,6 +23,12 @@ public record RepositoryOptions(List<String> kept, String attempt, String read, 
 
   public RepositoryOptions(List<String> kept, String attempt, String read, boolean repair) {
     this(kept, attempt, read, repair, List.of(), "");
+  }
+
+  /** Returns those of the snapshots that the catalog does not need. Its ids may be abbreviated. */
+  public List<String> withoutKept(List<String> snapshots) {
+    return snapshots.stream()
+        .filter(id -> Stream.concat(kept.stream(), elsewhere.stream()).noneMatch(id::startsWith)).toList();
   }
 
   /** A {@link #read} that a node has reported; empty if it is malformed. */

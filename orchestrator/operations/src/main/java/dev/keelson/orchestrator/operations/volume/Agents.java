@@ -6,8 +6,10 @@ import dev.keelson.base.time.SystemTime;
 import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
+import dev.keelson.orchestrator.client.join.Protection;
 import dev.keelson.orchestrator.client.join.RestoreNotice;
 import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.operations.status.VersionFindings;
 import dev.keelson.orchestrator.pki.NodeCredentials;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Node;
@@ -163,11 +165,9 @@ public record Agents(RestClient client) {
   JobState poll(String node, Job job) throws Failure, InterruptedException {
     boolean hasSecrets = !job.peer().token().isEmpty() || !job.repository().environment().isEmpty()
         || job.items().stream().anyMatch(item -> !item.password().isEmpty());
-    if (hasSecrets && !isVerifiable(call(node, () -> client.get(Node.TYPE, ObjectKey.of(node))))) {
-      throw new Refused(noCertificateError(node), null);
-    }
+    var sent = hasSecrets ? entrust(call(node, () -> client.get(Node.TYPE, ObjectKey.of(node))), job) : job;
     var state =
-        call(node, () -> RecordJson.read(client.post(path(node) + "/jobs", RecordJson.write(job)), JobState.class));
+        call(node, () -> RecordJson.read(client.post(path(node) + "/jobs", RecordJson.write(sent)), JobState.class));
     if (state.state() == JobState.State.FAILED) {
       throw new Refused("node " + node + ": " + printable(state.message()), null,
           state.results().getOrDefault(LostSnapshots.RESULT, ""));
@@ -175,6 +175,22 @@ public record Agents(RestClient client) {
     var results = new HashMap<>(state.results());
     results.computeIfPresent("warning", (_, text) -> printable(text));
     return new JobState(state.state(), printable(state.message()), results);
+  }
+
+  /** Returns a job with secrets as this node may have it. Every such job passes here. */
+  private Job entrust(Node node, Job job) throws Failure, InterruptedException {
+    var name = node.name();
+    if (!isVerifiable(node)) {
+      throw new Refused(noCertificateError(name), null);
+    }
+    if (job.repository().environment().isEmpty() || !call(name, () -> Protection.APPEND_ONLY_BACKUPS.isOn(client))) {
+      return job;
+    }
+    if (VersionFindings.ofAgent(node.status().nodeInfo()).filter(release -> release.matches("0\\.[012]\\b.*"))
+        .isPresent()) {
+      throw new Refused("the agent of node " + name + " is too old for append-only backups; upgrade it", null);
+    }
+    return call(name, () -> new RepositoryTickets(client, SystemTime.CLOCK).withTicket(job, node));
   }
 
   /** Truncates and removes control characters: messages quote hook output, and reach annotations and terminals. */

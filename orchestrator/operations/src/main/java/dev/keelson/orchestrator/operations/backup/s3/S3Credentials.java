@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 final class S3Credentials {
   private static final String ID = "aws_access_key_id";
   private static final String SECRET = "aws_secret_access_key";
+  private static final String SESSION = "aws_session_token";
   private static final String DEFAULT = "default";
   private static final Pattern PROFILE = Pattern.compile("\\[(.*)]");
   private static final Pattern SETTING = Pattern.compile("(?:export +)?(\\w+) *= *([\"']?)([ -~]*)\\2");
@@ -28,8 +29,28 @@ final class S3Credentials {
       throw new IOException(file + " has no credentials" + (profiles.size() > 1 ? " in the profile [default]" : "")
           + ": write the lines \"" + ID + " = ...\" and \"" + SECRET + " = ...\" into it");
     }
-    var session = values.getOrDefault("aws_session_token", "");
+    return of(id, secret, values.getOrDefault(SESSION, ""));
+  }
+
+  /** Returns the credentials as restic's variables. */
+  static Map<String, String> environment(Credentials keys) {
+    var environment = new HashMap<>(Map.of(variable(ID), keys.accessKey(), variable(SECRET), keys.secretKey()));
+    keys.sessionToken().ifPresent(token -> environment.put(variable(SESSION), token));
+    return environment;
+  }
+
+  /** The inverse of {@link #environment}. */
+  static Credentials of(Map<String, String> environment) {
+    return of(environment.getOrDefault(variable(ID), ""), environment.getOrDefault(variable(SECRET), ""),
+        environment.getOrDefault(variable(SESSION), ""));
+  }
+
+  private static Credentials of(String id, String secret, String session) {
     return session.isEmpty() ? Credentials.of(id, secret) : Credentials.of(id, secret, session);
+  }
+
+  private static String variable(String setting) {
+    return setting.toUpperCase(Locale.ROOT);
   }
 
   private static Map<String, Map<String, String>> profiles(Path file) throws IOException {

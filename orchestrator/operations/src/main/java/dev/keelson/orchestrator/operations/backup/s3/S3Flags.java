@@ -7,10 +7,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -67,7 +66,7 @@ public final class S3Flags {
    */
   public S3Target target(S3Url folder, Path scratch) throws IOException {
     check();
-    var transport = new S3Transport(Optional.ofNullable(authorities));
+    var transport = new S3Transport(authorities == null ? List.of() : Certificates.read(authorities));
     return new S3Target(new S3Requests(endpoint(), Objects.requireNonNullElse(region, DEFAULT_REGION),
         S3Credentials.read(credentialsFile()), transport), folder, scratch);
   }
@@ -81,10 +80,7 @@ public final class S3Flags {
       return new Repository(base, "", "", Map.of(), "");
     }
     var _ = target(S3Url.parse(base), Path.of("")).list();
-    var keys = S3Credentials.read(credentialsFile());
-    var environment =
-        new HashMap<>(Map.of("AWS_ACCESS_KEY_ID", keys.accessKey(), "AWS_SECRET_ACCESS_KEY", keys.secretKey()));
-    keys.sessionToken().ifPresent(token -> environment.put("AWS_SESSION_TOKEN", token));
+    var environment = S3Credentials.environment(S3Credentials.read(credentialsFile()));
     return new Repository(base, endpoint().toString(), Objects.requireNonNullElse(region, DEFAULT_REGION), environment,
         authorities == null ? "" : Certificates.pem(Certificates.read(authorities)));
   }

@@ -4,8 +4,6 @@ import static dev.keelson.orchestrator.operations.backup.s3.S3Requests.text;
 import static dev.keelson.orchestrator.operations.backup.s3.S3Transport.PART_BYTES;
 
 import com.github.davidmoten.aws.lw.client.HttpMethod;
-import com.github.davidmoten.aws.lw.client.Request;
-import com.github.davidmoten.aws.lw.client.Response;
 import com.github.davidmoten.aws.lw.client.xml.builder.Xml;
 import dev.keelson.orchestrator.operations.backup.destination.BackupTarget;
 import dev.keelson.orchestrator.operations.backup.file.BackupFile;
@@ -15,18 +13,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
-import java.util.Comparator;
 import java.util.List;
 
 /** Backups in a folder of a bucket. Objects are transferred in parts, so memory does not grow with them. */
 public final class S3Target implements BackupTarget {
-  private static final int NOT_FOUND = 404;
-  private static final int RANGE_NOT_SATISFIABLE = 416;
   /** More than the header of a backup. */
   private static final int HEADER_BYTES = 64 << 10;
 
@@ -52,33 +43,17 @@ public final class S3Target implements BackupTarget {
 
   @Override
   public List<Entry> list() throws IOException {
-    var entries = new ArrayList<Entry>();
-    var next = "";
-    do {
-      var request = requests.to(HttpMethod.GET, new S3Url(folder.bucket(), "")).query("list-type", "2")
-          .query("delimiter", "/").query("prefix", folder.key());
-      var page = requests.document(
-          next.isEmpty() ? request : request.query("continuation-token", next), folder, "ListBucketResult");
-      for (var object : page.childrenWithName("Contents")) {
-        var size = text(object, "Size");
-        entries.add(new Entry(new S3Url(folder.bucket(), text(object, "Key")).name(),
-            size.matches("\\d{1,18}") ? Long.parseLong(size) : 0));
-      }
-      next = text(page, "IsTruncated").equals("true") ? text(page, "NextContinuationToken") : "";
-    } while (!next.isEmpty());
-    return entries.stream().filter(entry -> !entry.name().isEmpty()).sorted(Comparator.comparing(Entry::name)).toList();
+    return requests.list(folder, false);
   }
 
   public boolean has(String name) throws IOException {
-    var url = folder.resolve(name);
-    return requests.send(requests.to(HttpMethod.GET, url).header("Range", "bytes=0-0"), url, NOT_FOUND,
-        RANGE_NOT_SATISFIABLE).statusCode() != NOT_FOUND;
+    return requests.range(folder.resolve(name), 0, 1).isPresent();
   }
 
   @Override
   public Manifest manifest(String name) throws IOException {
-    var start = range(folder.resolve(name), 0, HEADER_BYTES);
-    return BackupFile.manifestOf(new ByteArrayInputStream(content(start)), location(name));
+    var start = requests.requireRange(folder.resolve(name), 0, HEADER_BYTES);
+    return BackupFile.manifestOf(new ByteArrayInputStream(start.bytes()), location(name));
   }
 
   @Override
@@ -103,8 +78,7 @@ public final class S3Target implements BackupTarget {
 
   @Override
   public void delete(String name) throws IOException {
-    var url = folder.resolve(name);
-    var _ = requests.send(requests.to(HttpMethod.DELETE, url), url, NOT_FOUND);
+    requests.delete(folder.resolve(name));
   }
 
   /** Uploads a file, and compares it with what the server then returns. An object that differs is deleted. */
@@ -112,7 +86,7 @@ public final class S3Target implements BackupTarget {
     var url = folder.resolve(name);
     try (var in = Files.newInputStream(file)) {
       if (Files.size(file) <= PART_BYTES) {
-        var _ = requests.send(put(url, in.readAllBytes()), url);
+        var _ = requests.send(requests.put(url, in.readAllBytes()), url);
       } else {
         uploadParts(in, url);
       }
@@ -124,16 +98,6 @@ public final class S3Target implements BackupTarget {
     }
   }
 
-  /** A bucket with Object Lock refuses objects and parts without a checksum; the signature's hash does not count. */
-  private Request put(S3Url url, byte[] body) {
-    try {
-      var checksum = Base64.getEncoder().encodeToString(MessageDigest.getInstance("MD5").digest(body));
-      return requests.to(HttpMethod.PUT, url).header("Content-MD5", checksum).requestBody(body);
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("the Java runtime lacks MD5", impossible);
-    }
-  }
-
   private void uploadParts(InputStream in, S3Url url) throws IOException {
     var id = text(requests.document(
         requests.to(HttpMethod.POST, url).query("uploads"), url, "InitiateMultipartUploadResult"), "UploadId");
@@ -142,7 +106,7 @@ public final class S3Target implements BackupTarget {
       int count = 0;
       for (byte[] part = in.readNBytes(PART_BYTES); part.length > 0; part = in.readNBytes(PART_BYTES)) {
         var number = Integer.toString(++count);
-        var stored = requests.send(put(url, part).query("partNumber", number).query("uploadId", id), url);
+        var stored = requests.send(requests.put(url, part).query("partNumber", number).query("uploadId", id), url);
         parts.e("Part").e("ETag").content(stored.firstHeader("etag").orElse("")).up().e("PartNumber").content(number);
       }
       var _ = requests.document(requests.to(HttpMethod.POST, url).query("uploadId", id)
@@ -168,23 +132,12 @@ public final class S3Target implements BackupTarget {
 
   private void download(S3Url url, PartReader reader) throws IOException {
     for (long done = 0; ; ) {
-      var response = range(url, done, PART_BYTES);
-      byte[] part = content(response);
-      reader.read(part);
-      done += part.length;
-      var range = response.firstHeader("content-range").orElse(""); // bytes FIRST-LAST/SIZE; none for a whole object
-      if (part.length == 0 || range.isEmpty() || range.endsWith("/" + done)) {
+      var part = requests.requireRange(url, done, PART_BYTES);
+      reader.read(part.bytes());
+      done += part.bytes().length;
+      if (part.bytes().length == 0 || done >= part.objectBytes()) {
         return;
       }
     }
-  }
-
-  private Response range(S3Url url, long from, int bytes) throws IOException {
-    return requests.send(requests.to(HttpMethod.GET, url).header("Range", "bytes=" + from + "-" + (from + bytes - 1)),
-        url, RANGE_NOT_SATISFIABLE);
-  }
-
-  private static byte[] content(Response range) {
-    return range.statusCode() == RANGE_NOT_SATISFIABLE ? new byte[0] : range.content();
   }
 }

@@ -3,7 +3,6 @@ package dev.keelson.orchestrator.operations.backup.s3;
 import com.github.davidmoten.aws.lw.client.HttpClient;
 import com.github.davidmoten.aws.lw.client.ResponseInputStream;
 import dev.keelson.base.GoDialer;
-import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.client.ClientConnection;
 import dev.keelson.serving.http.client.ClientRequest;
@@ -15,13 +14,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.net.URL;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
@@ -40,11 +38,11 @@ final class S3Transport implements HttpClient {
 
   private final SSLContext tls;
 
-  S3Transport(Optional<Path> caFile) throws IOException {
+  /** Without authorities, it trusts those of this machine. */
+  S3Transport(List<X509Certificate> authorities) throws IOException {
     try {
       tls = SSLContext.getInstance("TLS");
-      tls.init(null, caFile.isEmpty() ? null
-          : new TrustManager[] {KeyStores.trusting(Certificates.read(caFile.get()))}, null);
+      tls.init(null, authorities.isEmpty() ? null : new TrustManager[] {KeyStores.trusting(authorities)}, null);
     } catch (GeneralSecurityException unusable) {
       throw new IOException("cannot use the CA certificates for S3: " + unusable.getMessage(), unusable);
     }

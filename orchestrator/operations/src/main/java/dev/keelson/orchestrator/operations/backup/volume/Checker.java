@@ -31,7 +31,7 @@ public record Checker(RestClient client, VolumeSettings settings, VolumeBackups.
 
   /** See {@link VolumeBackups#check}. */
   public CheckResult run() throws InterruptedException {
-    var holders = SnapshotNodes.list(client);
+    var holders = SnapshotNodes.maintaining(client, settings.base());
     var due = new Catalog(client).all().stream()
         .map(whole -> whole.withCopies(whole.copies().stream().filter(this::isInRepository).toList()))
         .filter(record -> !record.copies().isEmpty() && !holders.busy().contains(record.volume())).toList();
@@ -94,8 +94,8 @@ public record Checker(RestClient client, VolumeSettings settings, VolumeBackups.
                   _ -> { }));
         } catch (IOException failed) {
           var cause = Jobs.cause(failed);
-          gaps.add(new Agents(client).lacksChecks(node) ? new CheckFailure("upgrade the agent of node " + node, true)
-              : new CheckFailure(cause, false));
+          gaps.add(!holders.onServer() && new Agents(client).lacksChecks(node)
+              ? new CheckFailure("upgrade the agent of node " + node, true) : new CheckFailure(cause, false));
           report(record, gaps.getLast().cause());
         }
       }

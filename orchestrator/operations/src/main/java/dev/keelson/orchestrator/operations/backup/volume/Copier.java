@@ -143,7 +143,22 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.C
     if (!results.getOrDefault("warning", "").isEmpty()) {
       progress.accept("Warning: " + results.get("warning"));
     }
+    if (ServerJobs.areNeeded(client, settings.base())) {
+      forgetLeftovers(group, repository);
+    }
     return ownMount;
+  }
+
+  /** Deletes the intermediate snapshots in the node's place. After a failure, they merely take space. */
+  private void forgetLeftovers(List<LocalClaim> group, Repository repository) throws InterruptedException {
+    var catalog = new Catalog(client);
+    var items = group.stream().map(claim -> item(claim, catalog, "")).toList();
+    try {
+      var _ = ServerJobs.run(Jobs.create(Job.Kind.FORGET, items, repository), settings.timeout());
+    } catch (IOException failed) {
+      progress.accept("Warning: failed to forget intermediate snapshots of " + names(group) + ": "
+          + Jobs.cause(failed));
+    }
   }
 
   /** Throws if the record is malformed, because the node would take its snapshots for leftovers. */

@@ -4,7 +4,6 @@ import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.object.ObjectKey;
-import dev.keelson.orchestrator.operations.volume.Agents;
 import dev.keelson.orchestrator.operations.volume.Catalog;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
@@ -22,13 +21,13 @@ public record Pruner(RestClient client, VolumeSettings settings, VolumeBackups.S
     Consumer<String> progress) {
   /** See {@link VolumeBackups#prune}. */
   public int run(VolumeBackups.CheckResult checked) throws IOException, InterruptedException {
-    var busy = SnapshotNodes.list(client).busy();
+    var holders = SnapshotNodes.list(client);
     var repository = settings.s3().repository(settings.base());
     int deleted = 0;
     for (var each : checked.sound()) {
-      if (!busy.contains(each.record().volume())) {
+      if (!holders.busy().contains(each.record().volume())) {
         for (var deletion : PrunePlan.of(each.record(), each.survey(), series).deletions()) {
-          deleted += delete(each.record(), deletion, repository);
+          deleted += delete(holders, each.record(), deletion, repository);
         }
       }
     }
@@ -36,13 +35,13 @@ public record Pruner(RestClient client, VolumeSettings settings, VolumeBackups.S
   }
 
   /** Updates the catalog last, so that an interrupted deletion is repeated. */
-  private int delete(BackupRecord record, PrunePlan.Deletion deletion, Repository repository)
+  private int delete(SnapshotNodes holders, BackupRecord record, PrunePlan.Deletion deletion, Repository repository)
       throws InterruptedException {
     try {
       var item = Jobs.item(client, record.volume(), deletion.snapshots(),
           new RepositoryOptions(deletion.kept(), "", "", false));
-      var results = new Agents(client).run(deletion.node(), Jobs.create(Job.Kind.FORGET, List.of(item), repository),
-          settings.timeout(), line -> progress.accept(claim(record) + ": " + line)).results();
+      var results = holders.run(deletion.node(), Jobs.create(Job.Kind.FORGET, List.of(item), repository),
+          settings.timeout(), line -> progress.accept(claim(record) + ": " + line));
       Optional.ofNullable(results.get("warning")).ifPresent(text -> progress.accept("Warning: " + text));
       new Catalog(client).remove(record.volume(), Set.copyOf(deletion.snapshots()));
       deletion.snapshots().forEach(id -> progress.accept("Deleted snapshot " + id + " of " + claim(record)));
