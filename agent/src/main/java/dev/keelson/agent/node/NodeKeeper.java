@@ -3,6 +3,7 @@ package dev.keelson.agent.node;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Patch;
+import dev.keelson.orchestrator.client.join.LockOut;
 import dev.keelson.orchestrator.client.join.RestoreNotice;
 import dev.keelson.orchestrator.client.liveness.HeartbeatSchedule;
 import dev.keelson.orchestrator.object.NodeIps;
@@ -94,6 +95,18 @@ final class NodeKeeper {
   /** Registers the node, renews its lease and writes its status, as far as each is due. */
   void reportDue(HeartbeatSchedule current) {
     pace = current;
+    try {
+      registerAndReport();
+    } catch (Refusal refused) {
+      if (!LockOut.isRefusal(refused)) {
+        throw refused;
+      }
+      present = false;
+      registration.lockedOut();
+    }
+  }
+
+  private void registerAndReport() {
     if (uid.isEmpty()) {
       if (registration.isRemoved() || (!live.isHollow()
           && client.find(Node.TYPE, ObjectKey.of(live.info().name())).filter(this::isHeldByOther).isPresent())) {

@@ -10,6 +10,9 @@ public interface Registration {
     }
 
     @Override
+    public void lockedOut() {}
+
+    @Override
     public void registered(String uid) {}
 
     @Override
@@ -26,6 +29,9 @@ public interface Registration {
 
   /** Whether {@code keelson remove} has taken this machine out. May query the API. */
   boolean isRemoved();
+
+  /** Called when a server refuses the machine's certificate, because the machine was removed. */
+  void lockedOut();
 
   /** Records that the machine is the Node with this UID. */
   void registered(String uid);

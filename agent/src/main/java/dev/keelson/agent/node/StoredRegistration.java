@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -30,6 +31,7 @@ public final class StoredRegistration implements Registration {
   private final RemovedNodes removedNodes;
   private final Predicate<String> isLocal;
   private final Consumer<IOException> exit;
+  private final CompletableFuture<Void> lockedOut = new CompletableFuture<>();
   private String uid;
   private boolean removed;
 
@@ -50,11 +52,28 @@ public final class StoredRegistration implements Registration {
   @Override
   public boolean isRemoved() {
     if (!removed && !uid.isEmpty() && removedNodes.hasId(uid)) {
-      removed = true;
-      LOG.error("Not registering the node: {}", REMOVED);
-      write(REMOVED_FILE, REMOVED);
+      noteRemoval();
     }
     return removed;
+  }
+
+  @Override
+  public void lockedOut() {
+    if (!removed) {
+      noteRemoval();
+    }
+    lockedOut.complete(null);
+  }
+
+  /** Completes when the API has shut this machine out, and so will never report that its pods were deleted. */
+  public CompletableFuture<Void> whenLockedOut() {
+    return lockedOut;
+  }
+
+  private void noteRemoval() {
+    removed = true;
+    LOG.error("Not registering the node: {}", REMOVED);
+    write(REMOVED_FILE, REMOVED);
   }
 
   @Override

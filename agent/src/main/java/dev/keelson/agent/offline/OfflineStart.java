@@ -7,6 +7,7 @@ import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.join.LockOut;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -98,6 +99,9 @@ public final class OfflineStart implements AutoCloseable {
         forgetPods();
       }
     } catch (Refusal refused) {
+      if (LockOut.isRefusal(refused)) {
+        forgetPods();
+      }
       if (refused.reason() == Reason.UNAUTHORIZED) {
         replay.stayOnline();
       }

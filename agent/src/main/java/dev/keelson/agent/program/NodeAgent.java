@@ -187,7 +187,12 @@ final class NodeAgent {
     var health = parts.add(RuntimeHealth.open(cri, pressures::get, readiness));
     var devices = new NodeDevices(settings, parts, metrics);
     var fenced = parts.add(NodeFencing.open(settings.name(), lifecycle.flags(), podGroups, client, events));
-    var heartbeats = register(machine, runtime, allocatable, health, events, devices.plugins(), fenced);
+    var registration = new StoredRegistration(settings.data(), new RemovedNodes(client),
+        new MachineRouting(List.of())::has, fatalError::completeExceptionally);
+    var info = nodeInfo(machine, runtime);
+    var heartbeats = register(
+        new LiveNode(info, allocatable, machine.ids(), settings.port(), health, events, devices.plugins()::counts),
+        registration, fenced);
     health.start(heartbeats::reportNow, new DiskProbe(settings.data()));
     var nodes = watchNodes(heartbeats);
     var nodeDns = NodeDns.start(settings, offline.client(cluster), random, readiness, parts);
@@ -218,7 +223,7 @@ final class NodeAgent {
       reports.catchUp();
     }
     NodeSharedImages.start(settings, access.own(), archives, online, parts);
-    watchPods(node, mirrors, network);
+    watchPods(node, mirrors, network, registration);
     var pods = new RuntimePods(node, dependencies, podSettings);
     var maintenance = new NodeMaintenance(settings, dependencies, pods, contents);
     offline.awaitCurrent(() -> maintenance.rotateLogs(LOGS));
@@ -278,16 +283,14 @@ final class NodeAgent {
     return nodes.lister().get(ObjectKey.of(settings.name()));
   }
 
-  private Heartbeats register(LinuxMachine machine, VersionResponse runtime, Map<String, String> allocatable,
-      RuntimeHealth health, EventRecorder events, DevicePlugins plugins, FencedPods fenced) throws IOException {
-    var info = new NodeInfo(settings.name(), settings.addresses(), settings.external().texts(),
+  private NodeInfo nodeInfo(LinuxMachine machine, VersionResponse runtime) throws IOException {
+    return new NodeInfo(settings.name(), settings.addresses(), settings.external().texts(),
         machine.capacity(settings.limits().podsMax()), settings.labels(), settings.taints(), settings.providerId(),
         machine.machine(nameAndVersion(runtime), KUBELET_VERSION));
-    var heartbeats = parts.add(Heartbeats.start(client,
-        new LiveNode(info, allocatable, machine.ids(), settings.port(), health, events, plugins::counts),
-        new StoredRegistration(settings.data(), new RemovedNodes(client), new MachineRouting(List.of())::has,
-            fatalError::completeExceptionally),
-        fenced, ForwardClock.SYSTEM, random));
+  }
+
+  private Heartbeats register(LiveNode node, StoredRegistration registration, FencedPods fenced) {
+    var heartbeats = parts.add(Heartbeats.start(client, node, registration, fenced, ForwardClock.SYSTEM, random));
     parts.add(fenced.keepLease(heartbeats::renewNow));
     return heartbeats;
   }
@@ -397,7 +400,8 @@ final class NodeAgent {
         .ifPresent(own -> node.leaveNetworks(FormerNetworks.formerAmong(before, own)))); // ends with the informer
   }
 
-  private void watchPods(PodNode node, MirrorPods mirrors, ObjectListener<Pod> network) {
+  private void watchPods(PodNode node, MirrorPods mirrors, ObjectListener<Pod> network,
+      StoredRegistration registration) {
     var pods = parts.add(TypedInformer.start(
         offline.client(client), Pod.TYPE, OfflineStart.podsOf(settings.name()), random,
         StaticPods::removeSourceAnnotation));
@@ -408,6 +412,8 @@ final class NodeAgent {
     });
     pods.listen(network);
     pods.synced().join();
+    var _ = registration.whenLockedOut().thenRun(() -> pods.lister().all().stream()
+        .filter(pod -> !MirrorPods.isMirror(pod)).forEach(pod -> node.podChanged(Optional.of(pod), Optional.empty())));
   }
 
   private static void notify(ObjectListener<Pod> listener, Optional<Pod> before, Optional<Pod> after) {
@@ -439,6 +445,11 @@ final class NodeAgent {
       parts.add(follower);
       var _ = nodes.listen((_, after) -> after.ifPresent(follower::nodeChanged)); // ends with the informer
     }
+    var _ = nodes.listen((_, after) -> {
+      if (after.isEmpty()) {
+        server.forgetTokens(); // those of a removed machine must not work for another minute
+      }
+    });
     parts.add(NodeAccess.tunnel(settings, credentials.listenAddress()));
     LOG.info("Serving the kubelet API (logs, exec, metrics) on port {}", settings.port());
   }

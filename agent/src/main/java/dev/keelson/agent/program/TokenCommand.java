@@ -132,7 +132,7 @@ public final class TokenCommand implements Callable<Integer> {
     var token = JoinToken.forNodes(new SecureRandom());
     var tokens = new JoinTokens(client, url, authorities, ForwardClock.SYSTEM);
     if (rotate) {
-      System.err.println("keelson token: node tokens invalidated: " + tokens.revokeNodeTokens());
+      System.err.println("keelson token: node tokens invalidated: " + tokens.secrets().revokeNodeTokens());
     }
     tokens.register(token, Objects.requireNonNullElse(lifetime, LIFETIME));
     return token;

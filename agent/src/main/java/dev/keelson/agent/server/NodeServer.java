@@ -30,10 +30,12 @@ public final class NodeServer implements AutoCloseable {
   private final ExecutorService threads;
   private final Tls tls;
   private final AtomicReference<List<X509Certificate>> clientAuthorities;
+  private final ClientAuthentication authentication;
   private Identity identity;
 
   private NodeServer(HttpServer http, ExecutorService threads, Tls tls, Identity identity,
-      AtomicReference<List<X509Certificate>> clientAuthorities) {
+      AtomicReference<List<X509Certificate>> clientAuthorities, ClientAuthentication authentication) {
+    this.authentication = authentication;
     this.identity = identity;
     this.tls = tls;
     this.clientAuthorities = clientAuthorities;
@@ -65,7 +67,7 @@ public final class NodeServer implements AutoCloseable {
           new RequestDispatcher(authentication, authorization, handlers, new VolumeHandlers(volumes), upgrades,
               threads),
           HttpServerLimits.DEFAULT.withBodyBytesMax(BODY_BYTES_MAX), CallMetrics.NONE, threads);
-      return new NodeServer(http, threads, tls, identity, authorities);
+      return new NodeServer(http, threads, tls, identity, authorities, authentication);
     } catch (IOException refused) {
       threads.shutdownNow();
       throw refused;
@@ -82,6 +84,11 @@ public final class NodeServer implements AutoCloseable {
   public synchronized void trust(List<X509Certificate> authorities) throws IOException {
     clientAuthorities.set(List.copyOf(authorities));
     setCertificate(identity);
+  }
+
+  /** Makes the API server review each token again. */
+  public void forgetTokens() {
+    authentication.forgetTokens();
   }
 
   public int port() {

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.program;
 
 import dev.keelson.orchestrator.admission.plugin.PluginFlags;
+import dev.keelson.orchestrator.authn.LockOuts;
 import dev.keelson.orchestrator.operations.encryption.EncryptionFlags;
 import dev.keelson.orchestrator.pki.KeyFlags;
 import dev.keelson.orchestrator.program.audit.AuditFlags;
@@ -8,6 +9,7 @@ import dev.keelson.orchestrator.relay.AddressPolicy;
 import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.server.AccessSettings;
 import dev.keelson.orchestrator.server.ApiSettings;
+import dev.keelson.orchestrator.server.Restrictions;
 import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.orchestrator.zpages.FlagValues;
 import dev.keelson.serving.http.HostAddress;
@@ -130,6 +132,11 @@ final class ApiFlags {
       description = "Allow nodes to join with a bootstrap token (default: ${DEFAULT-VALUE}).")
   boolean bootstrapTokens = true;
 
+  @Option(names = "--fencing-namespaces", paramLabel = "NAME", split = ",",
+      description = "Namespaces whose pods may request fencing, which can reset their machine in an outage (default:"
+          + " all).")
+  List<String> fencingNamespaces = new ArrayList<>();
+
   /** Accepted because kubeadm's manifests set it. Pod Security admission controls this for each namespace. */
   @Option(names = "--allow-privileged", paramLabel = "BOOL", arity = "0..1", defaultValue = "true",
       fallbackValue = "true",
@@ -170,7 +177,11 @@ final class ApiFlags {
   @Mixin
   EncryptionFlags encryption = new EncryptionFlags();
 
+  /** Only {@code keelson server} fills it. */
+  final LockOuts lockOuts = new LockOuts();
+
   private boolean reservesDnsAddress = true;
+  private boolean ownDevicePools;
 
   KeyFlags keys() {
     return new KeyFlags(Optional.ofNullable(clientCaFile), Optional.ofNullable(tlsCertFile),
@@ -192,6 +203,7 @@ final class ApiFlags {
     var address = new InetSocketAddress(bindAddress, securePort);
     var admission = new PluginFlags(Set.copyOf(enabledPlugins), Set.copyOf(disabledPlugins));
     return new ApiSettings(address, advertised() + ":" + securePort, serviceRange, nodePortRange, admission, access(),
+        new Restrictions(lockOuts, ownDevicePools, fencingNamespaces),
         runtime(), flow.settings(), kubelet.trust(), new AddressPolicy(store, proxyToLoopback), audit.settings(),
         history.settings(), reservesDnsAddress, () -> FlagValues.of(this));
   }
@@ -199,6 +211,10 @@ final class ApiFlags {
   /** With {@code --disable=dns}, the Service kube-dns is the user's to create. */
   void setReservesDnsAddress(boolean reserves) {
     reservesDnsAddress = reserves;
+  }
+
+  void setOwnDevicePools(boolean required) {
+    ownDevicePools = required;
   }
 
   /** Returns a warning for each flag that is accepted, but has no effect. */

@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.election.Takeover;
 import dev.keelson.orchestrator.client.informer.InformerPool;
 import dev.keelson.orchestrator.client.join.JoinTicket;
+import dev.keelson.orchestrator.client.join.Protection;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.backup.ScheduleFlags;
 import dev.keelson.orchestrator.operations.backup.ScheduledBackups;
@@ -209,8 +210,8 @@ public final class ServerCommand implements Callable<Integer> {
     var certDir = certDir(settings.member().dataDirectory());
     var _ = checkedVirtualAddress();
     backups.check();
-    var start = new ServerStart(new ServerStart.Options(flags, new SharedSettings(requireNonNull(spec)), ticket(),
-        insecureClientUrls, replacesKeys, replacesSettings, autoRepair), settings, certDir);
+    var start = new ServerStart(new ServerStart.Options(flags, new SharedSettings(requireNonNull(spec)), protections,
+        ticket(), insecureClientUrls, replacesKeys, replacesSettings, autoRepair), settings, certDir);
     if (witness) {
       WitnessFlags.check(requireNonNull(spec).commandLine().getParseResult(), settings, ticket().isPresent());
       return new WitnessProgram(flags, settings, certDir).run(start);
@@ -248,6 +249,7 @@ public final class ServerCommand implements Callable<Integer> {
       var _ = started.join().ended().thenAccept(program::requestExit);
       flags.names.setVirtualAddress(virtualAddress());
       flags.setReservesDnsAddress(controllerFlags.hasDns());
+      flags.setOwnDevicePools(protections.has(Protection.DEVICE_POOLS));
       return started.join().encryption().store();
     });
   }

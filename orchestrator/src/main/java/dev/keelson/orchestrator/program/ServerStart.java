@@ -11,10 +11,12 @@ import dev.keelson.base.worker.Wait;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.client.join.JoinTicket;
+import dev.keelson.orchestrator.client.join.Protection;
 import dev.keelson.orchestrator.operations.encryption.ServerEncryption;
 import dev.keelson.orchestrator.operations.join.JoinRoutes;
 import dev.keelson.orchestrator.operations.join.ServerJoin;
 import dev.keelson.orchestrator.operations.join.ServerRepair;
+import dev.keelson.orchestrator.operations.join.StoredLockOuts;
 import dev.keelson.orchestrator.operations.join.TokenRegistration;
 import dev.keelson.orchestrator.operations.restore.RestoredCluster;
 import dev.keelson.orchestrator.operations.shared.AccessFiles;
@@ -68,8 +70,8 @@ final class ServerStart {
   private final AtomicBoolean awaitsPromotion = new AtomicBoolean();
 
   /** The flags of the command, other than the member's. */
-  record Options(ApiFlags api, SharedSettings shared, Optional<JoinTicket> ticket, boolean insecureClientUrls,
-      boolean replacesKeys, boolean replacesSettings, boolean autoRepair) {}
+  record Options(ApiFlags api, SharedSettings shared, ProtectionFlags protections, Optional<JoinTicket> ticket,
+      boolean insecureClientUrls, boolean replacesKeys, boolean replacesSettings, boolean autoRepair) {}
 
   /**
    * A member with a leader.
@@ -131,6 +133,7 @@ final class ServerStart {
     retry(started, "set up encryption", () -> started.encryption().open(options.replacesKeys()));
     retry(started, "read the cluster's settings",
         () -> options.shared().inherit(started.store(), options.replacesSettings()));
+    retry(started, "read the list of removed machines", () -> lockOuts(started).load());
     if (options.api().tlsCertFile == null) {
       options.api().names.inherit(join.inheritedTlsNames());
     }
@@ -222,6 +225,7 @@ final class ServerStart {
         () -> new Witnesses(started.store()).servers(members.list()).stream().map(member -> member.name()).toList())
         .start());
     closer.add(new JoinRoutes(host, started.store(), members, SystemTime.CLOCK).addTo(server, started.handover()));
+    closer.add(lockOuts(started).start(server.routes()));
     repair.serve(started.member(), started.store(),
         (reason, message) -> events.record(settings.member().name(), EventType.WARNING, reason, message));
     closer.add(new RestoredCluster(settings.member().dataDirectory()).announce(server));
@@ -233,6 +237,11 @@ final class ServerStart {
     var nat = new NatDetector(server.client(User.SERVER), server::tunnelSources, NatDetector::accepts);
     closer.add(nat.start());
     server.onTunnel(nat::tunnelOpened);
+  }
+
+  private StoredLockOuts lockOuts(Started started) {
+    return new StoredLockOuts(started.store(), certDir, options.api().lockOuts,
+        options.protections().has(Protection.LOCK_OUT), SystemTime.CLOCK);
   }
 
   private void followKeys(Started started) {

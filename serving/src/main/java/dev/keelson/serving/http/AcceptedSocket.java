@@ -59,6 +59,19 @@ public final class AcceptedSocket {
     return lookup.exceptionally(_ -> false);
   }
 
+  /** Runs the task on the event loop when the connection has ended, or at once if it has. */
+  public void onClose(Runnable task) {
+    channel.closeFuture().addListener(_ -> task.run());
+  }
+
+  /** Ends the connection, and discards what has not been sent. */
+  public void abort() {
+    channel.eventLoop().execute(() -> {
+      var first = channel.pipeline().firstContext(); // other handlers would wait for streams to end
+      var _ = first == null ? channel.close() : first.close();
+    });
+  }
+
   /** Netty may not notice a reset while it does not read. */
   private boolean isConnected() {
     return !(channel instanceof EpollSocketChannel epoll && epoll.isActive() && epoll.tcpInfo().state() == TCP_CLOSE)

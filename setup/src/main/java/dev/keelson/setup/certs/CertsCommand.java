@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Lists this machine's certificates with their expiry, and rotates the cluster's keys.",
-    subcommands = {RotateCommand.Authorities.class, RotateCommand.TokenKey.class},
+    subcommands = {RotateCommand.Authorities.class, RotateCommand.TokenKey.class, RotateAllCommand.class},
     footer = {"", "Example: keelson certs rotate-ca"})
 public final class CertsCommand implements Callable<Integer> {
   private static final String ROW = "%-32s%-22s%-11s%s\n";

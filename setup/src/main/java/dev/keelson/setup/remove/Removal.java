@@ -6,6 +6,8 @@ import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.join.LockOut;
+import dev.keelson.orchestrator.client.join.TokenSecrets;
 import dev.keelson.orchestrator.operations.status.ClusterMember;
 import dev.keelson.orchestrator.operations.status.ServerView;
 import dev.keelson.orchestrator.types.core.v1.Node;
@@ -34,6 +36,7 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
       if (!new RemovedNodes(client).hasName(name)) {
         throw unknown(name, nodes, view.members());
       }
+      lockOut(view, name, "");
       NodeRemoval.deletePodsAndLease(client, name);
       return false;
     }
@@ -43,7 +46,14 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
       new Drain(client, machine.node().get().name(), clock, progress)
           .run(timeout, force, machine.member().filter(member -> !member.responds()).isPresent());
     }
-    delete(client, machine, name);
+    delete(view, machine, name);
+    if (machine.member().isPresent()) {
+      progress.accept(name + " has held the cluster's keys, with which it still has full control. If the machine is"
+          + " lost or stolen, run \"sudo keelson certs rotate-all\".");
+    } else {
+      progress.accept("If the machine is lost or stolen, its disk may have a join token: run \"sudo keelson token"
+          + " --rotate\".");
+    }
     return true;
   }
 
@@ -64,14 +74,16 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
     var machine = new Machine(
         nodes(client).stream().filter(node -> node.uid().equals(nodeUid)).findFirst(), member);
     machine.checkQuorum(view.members());
-    delete(client, machine, member.get().name());
+    delete(view, machine, member.get().name());
   }
 
-  private void delete(ApiClient client, Machine machine, String name) throws InterruptedException {
+  private void delete(ServerView view, Machine machine, String name) throws InterruptedException {
+    var client = servers.client(view.url());
     var removed = new RemovedNodes(client);
     machine.member().ifPresent(member -> removed.add(member.id(), name, clock.instant()));
     machine.node().ifPresent(node -> {
       removed.add(node.uid(), node.name(), clock.instant());
+      lockOut(view, node.name(), node.uid());
       NodeRemoval.delete(client, node, progress);
     });
     if (machine.member().isPresent()) {
@@ -81,6 +93,16 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
       new MemberRemoval(servers, machine.member().get()).run();
       progress.accept("Removed member " + machine.member().get().name());
     }
+  }
+
+  /** Runs before the Node is deleted, because a thief could register it again. */
+  private void lockOut(ServerView view, String node, String uid) {
+    var client = new RestClient(servers.transport(view.url()));
+    if (new TokenSecrets(client).revokeTokensOf(node) > 0) {
+      progress.accept("Revoked the join tokens that were made for " + node);
+    }
+    progress.accept(LockOut.request(client, node, uid) ? "Revoked the credentials of node " + node
+        : "The certificate of node " + node + " stays valid, because the protection lock-out is off");
   }
 
   /** The view of a server with a quorum; if possible, not that of the member with this id. */

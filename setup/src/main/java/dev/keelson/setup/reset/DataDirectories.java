@@ -32,7 +32,7 @@ record DataDirectories(MachineLayout layout, OwnedFiles files, Consumer<String> 
   private static final Pattern KEYS = Pattern.compile("((ca|apiserver|peer|front-proxy-ca|front-proxy-client)"
       + "(-next|-previous|-cross)?\\.(crt|key)|sa(-next|-previous)?\\.(key|pub)|encryption-config\\.yaml"
       + "|keys-generation|\\.pending-keys|(admin|controller-manager|scheduler)\\.conf|server-token|initial-node-token"
-      + "|node-token|apiserver\\.san|join-state\\.json|\\.lock)(\\.new)?");
+      + "|node-token|apiserver\\.san|join-state\\.json|lock-outs\\.json|\\.lock)(\\.new)?");
   /** Ratis names the directory of a log after the group's UUID. */
   private static final Pattern LOG = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 

@@ -3,13 +3,14 @@ package dev.keelson.agent.node.join;
 import dev.keelson.base.UserError;
 import dev.keelson.base.worker.Threads;
 import dev.keelson.base.worker.Wait;
-import dev.keelson.orchestrator.client.Transport;
+import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.client.join.ClusterDiscovery;
 import dev.keelson.orchestrator.client.join.DiscoveredCluster;
 import dev.keelson.orchestrator.client.join.JoinTicket;
+import dev.keelson.orchestrator.client.join.LockOut;
 import dev.keelson.orchestrator.status.Refusal;
 import java.io.IOException;
 import java.time.Duration;
@@ -186,8 +187,11 @@ public final class Joining {
   /** {@code /api} needs an authenticated user, and no quorum. */
   private static Verdict verdict(Kubeconfig server) {
     try (var transport = new HttpsTransport(server, "kubelet")) {
-      int status = transport.send(new Transport.Request("GET", "/api", "", new byte[0])).status();
-      return status == 200 ? Verdict.ACCEPTED : status == 401 ? Verdict.REJECTED : Verdict.SILENT;
+      var _ = new RestClient(transport).read("/api");
+      return Verdict.ACCEPTED;
+    } catch (Refusal refused) {
+      // A removed machine must not get new credentials just by booting. Its heartbeats report the removal.
+      return refused.code() == 401 && !LockOut.isRefusal(refused) ? Verdict.REJECTED : Verdict.SILENT;
     } catch (Unreachable failed) {
       return failed.getCause() instanceof SSLException ? Verdict.REJECTED : Verdict.SILENT;
     }

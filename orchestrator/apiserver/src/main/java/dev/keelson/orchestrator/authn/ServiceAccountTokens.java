@@ -21,15 +21,17 @@ public final class ServiceAccountTokens implements TokenAuthenticator {
   private static final String POD_NAME = "authentication.kubernetes.io/pod-name";
   private static final String POD_UID = "authentication.kubernetes.io/pod-uid";
   public static final String NODE_NAME = "authentication.kubernetes.io/node-name";
-  private static final String NODE_UID = "authentication.kubernetes.io/node-uid";
+  static final String NODE_UID = "authentication.kubernetes.io/node-uid";
 
   private final SignedTokens signed;
   private final BoundObjectCheck boundObjects;
+  private final LockOuts lockOuts;
   private final InstantSource clock;
 
   /** @param issuers the values of {@code --service-account-issuer}; tokens of any of them are accepted */
   public ServiceAccountTokens(
-      List<PublicKey> keys, List<String> issuers, ObjectLookup objects, InstantSource clock) {
+      List<PublicKey> keys, List<String> issuers, ObjectLookup objects, LockOuts lockOuts, InstantSource clock) {
+    this.lockOuts = lockOuts;
     this.signed = new SignedTokens(keys, issuers);
     this.boundObjects = new BoundObjectCheck(objects, clock);
     this.clock = clock;
@@ -65,6 +67,10 @@ public final class ServiceAccountTokens implements TokenAuthenticator {
       // for tokens of pods the node is only informative: pods are deleted with their node
       if (kubernetesClaims.named("pod").isEmpty()) {
         boundObjects.check(new BoundObjectCheck.BoundObject("nodes", "node", "", node.name(), node.uid()));
+      }
+      var issued = claims.getIssueTime();
+      if (lockOuts.refusesToken(node.uid(), issued == null ? Instant.EPOCH : issued.toInstant())) {
+        throw new BadCredentials("node " + node.name() + " was removed");
       }
       extra.put(NODE_NAME, List.of(node.name()));
       extra.put(NODE_UID, List.of(node.uid()));

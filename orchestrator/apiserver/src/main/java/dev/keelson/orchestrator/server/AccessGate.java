@@ -4,6 +4,7 @@ import dev.keelson.console.CsrfCheck;
 import dev.keelson.orchestrator.audit.AuditContext;
 import dev.keelson.orchestrator.authn.Authentication;
 import dev.keelson.orchestrator.authn.Impersonation;
+import dev.keelson.orchestrator.authn.LockOuts;
 import dev.keelson.orchestrator.authz.Access;
 import dev.keelson.orchestrator.authz.Attributes;
 import dev.keelson.orchestrator.authz.ConstrainedImpersonation;
@@ -32,15 +33,17 @@ final class AccessGate {
   private final ProgramRoutes routes;
   private final Release release;
   private final AccessCaches caches;
+  private final LockOuts lockOuts;
 
   AccessGate(Authentication authentication, Optional<ConsoleLogin> console, Access access, ProgramRoutes routes,
-      Release release, AccessCaches caches) {
+      Release release, AccessCaches caches, LockOuts lockOuts) {
     this.authentication = authentication;
     this.console = console;
     this.access = access;
     this.routes = routes;
     this.release = release;
     this.caches = caches;
+    this.lockOuts = lockOuts;
   }
 
   /**
@@ -51,6 +54,7 @@ final class AccessGate {
   User authenticate(HttpCall call, RequestInfo info) {
     var actor = console.isPresent() ? console.get().authenticate(call, info) : authentication.authenticate(call);
     AuditContext.current().authenticated(actor);
+    lockOuts.admit(actor, call);
     return Impersonation.of(call).map(wanted -> impersonate(attributes(actor, call, info), info, wanted)).orElse(actor);
   }
 

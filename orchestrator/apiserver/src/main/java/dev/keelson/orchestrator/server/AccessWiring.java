@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.authn.Authentication;
 import dev.keelson.orchestrator.authn.BootstrapTokens;
 import dev.keelson.orchestrator.authn.FrontProxyUsers;
 import dev.keelson.orchestrator.authn.LegacyTokens;
+import dev.keelson.orchestrator.authn.LockOuts;
 import dev.keelson.orchestrator.authn.ObjectLookup;
 import dev.keelson.orchestrator.authn.ProxyHeaders;
 import dev.keelson.orchestrator.authn.ServiceAccountTokens;
@@ -54,6 +55,7 @@ import java.util.random.RandomGenerator;
 /** Assembles authentication and authorization, on the thread that starts the server. */
 final class AccessWiring implements AutoCloseable {
   private final AccessSettings settings;
+  private final LockOuts lockOuts;
   private final LiveKeys keys;
   private final ResourceCatalog catalog;
   private final InstantSource clock;
@@ -66,8 +68,9 @@ final class AccessWiring implements AutoCloseable {
   private volatile Consumer<Secret> secretUsed = _ -> {};
 
   AccessWiring(
-      AccessSettings settings, LiveKeys keys, ResourceCatalog catalog, Lookup lookup, InstantSource clock)
-      throws IOException {
+      AccessSettings settings, LockOuts lockOuts, LiveKeys keys, ResourceCatalog catalog, Lookup lookup,
+      InstantSource clock) throws IOException {
+    this.lockOuts = lockOuts;
     this.settings = settings;
     this.keys = keys;
     this.catalog = catalog;
@@ -97,7 +100,8 @@ final class AccessWiring implements AutoCloseable {
     if (settings.tokenFile().isPresent()) {
       authenticators.add(StaticTokens.read(settings.tokenFile().get(), audiences()));
     }
-    var requested = keys.derive(now -> new ServiceAccountTokens(now.tokens().verifying(), audiences(), signed, clock));
+    var requested =
+        keys.derive(now -> new ServiceAccountTokens(now.tokens().verifying(), audiences(), signed, lockOuts, clock));
     var stored = keys.derive(now ->
         new LegacyTokens(now.tokens().verifying(), audiences(), signed, clock, secret -> secretUsed.accept(secret)));
     authenticators.add((token, wanted) -> requested.get().authenticate(token, wanted));
@@ -158,7 +162,7 @@ final class AccessWiring implements AutoCloseable {
 
   AccessGate gate(ObjectStore store, ProgramRoutes routes, Optional<ConsoleLogin> console) {
     return new AccessGate(authentication(), console, new Access(authorizer), routes, catalog.registry().release(),
-        new AccessCaches(store, catalog, roleFollowers, clock));
+        new AccessCaches(store, catalog, roleFollowers, clock), lockOuts);
   }
 
   private Authentication authentication() {

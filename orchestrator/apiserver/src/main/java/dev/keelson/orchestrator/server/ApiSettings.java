@@ -31,6 +31,7 @@ public record ApiSettings(
     String nodePortRange,
     PluginFlags admission,
     AccessSettings access,
+    Restrictions restrictions,
     RuntimeConfig runtime,
     FlowSettings flow,
     NodeTrust nodes,

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.admission.plugin.DeviceAccess;
 import dev.keelson.orchestrator.admission.plugin.DeviceTaintTimes;
 import dev.keelson.orchestrator.admission.plugin.Plugins;
 import dev.keelson.orchestrator.admission.plugin.RoleEscalation;
+import dev.keelson.orchestrator.admission.plugin.node.SuccessorRequests;
 import dev.keelson.orchestrator.admission.policy.ParameterAccess;
 import dev.keelson.orchestrator.aggregate.Aggregator;
 import dev.keelson.orchestrator.aggregate.Availability;
@@ -167,7 +168,8 @@ final class Wiring {
     this.tunnels = new NodeTunnels(node -> lookup.viewOrRead(Node.TYPE, "", node).isPresent());
     this.relay = relay();
     this.agents = new NodeDestinations(lookup, settings.nodes().addressTypes());
-    this.access = parts.add(new AccessWiring(settings.access(), this.keys, catalog, lookup, clock));
+    this.access = parts.add(
+        new AccessWiring(settings.access(), settings.restrictions().lockOuts(), this.keys, catalog, lookup, clock));
     this.extensions = new ExtensionWiring(lookup, access.authorizer(), random, clock);
     this.workloads = new WorkloadsHandler(lookup::entries, access(), clock);
     this.lastChanges = new LastChanges(store, settings.history(), catalog::registry, access(), clock);
@@ -289,6 +291,7 @@ final class Wiring {
         idRandom, extensions.plugins(schema, kinds), settings.admission(), settings.runtime().release())
         .prepend(new DeviceTaintTimes(clock),
             new DeviceAccess(lookup, access.authorizer(), settings.runtime().release()))
+        .prepend(new SuccessorRequests(settings.restrictions().lockOuts()::successorUid), _ -> { })
         .append(new ParameterAccess(lookup, permission))
         .append(new RoleEscalation(new Escalation(access.roles(), access.authorizer())));
     var writePipeline = new WritePipeline(schema, kinds,

@@ -97,7 +97,7 @@ class ServiceAccountTokensTest {
   void it_is_good_from_its_begin_to_its_end(long seconds, boolean good) {
     var token = issuer("RSA").issue(order(Duration.ofHours(1))).token();
     var checked = new ServiceAccountTokens(
-        List.of(RSA.getPublic()), API, objects, InstantSource.fixed(NOW.plusSeconds(seconds)));
+        List.of(RSA.getPublic()), API, objects, new LockOuts(), InstantSource.fixed(NOW.plusSeconds(seconds)));
     if (good) {
       assertTrue(checked.authenticate(token, API).isPresent());
     } else {
@@ -127,7 +127,8 @@ class ServiceAccountTokensTest {
   void a_key_that_was_replaced_still_verifies_while_it_is_listed() {
     var old = issuer("EC").issue(order(Duration.ofHours(1))).token();
     assertTrue(check(old).isPresent());
-    var without = new ServiceAccountTokens(List.of(RSA.getPublic()), API, objects, InstantSource.fixed(NOW));
+    var without =
+        new ServiceAccountTokens(List.of(RSA.getPublic()), API, objects, new LockOuts(), InstantSource.fixed(NOW));
     assertThrows(BadCredentials.class, () -> without.authenticate(old, API));
   }
 
@@ -214,7 +215,7 @@ class ServiceAccountTokensTest {
 
   private ServiceAccountTokens tokens() {
     return new ServiceAccountTokens(
-        List.of(RSA.getPublic(), EC.getPublic()), API, objects, InstantSource.fixed(NOW));
+        List.of(RSA.getPublic(), EC.getPublic()), API, objects, new LockOuts(), InstantSource.fixed(NOW));
   }
 
   private static TokenSpec order(Duration lifetime, BoundObjectRef... bounds) {

@@ -34,6 +34,7 @@ import dev.keelson.orchestrator.resource.RuntimeConfig;
 import dev.keelson.orchestrator.server.AccessSettings;
 import dev.keelson.orchestrator.server.ApiServer;
 import dev.keelson.orchestrator.server.ApiSettings;
+import dev.keelson.orchestrator.server.Restrictions;
 import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.user.User;
@@ -149,8 +150,8 @@ public final class LiveApi implements AutoCloseable {
         "10.96.0.0/12", "30000-32767", PluginFlags.DEFAULT,
         new AccessSettings("https://kubernetes.default.svc.cluster.local",
             Optional.empty(), true, List.of("Node", "RBAC"), Optional.empty(), true, ProxyHeaders.DEFAULT),
-        RuntimeConfig.DEFAULT, FlowSettings.DEFAULT, NodeTrust.DEFAULT, addressPolicy, AuditSettings.NONE,
-        history, true, Map::of);
+        Restrictions.none(), RuntimeConfig.DEFAULT, FlowSettings.DEFAULT, NodeTrust.DEFAULT, addressPolicy,
+        AuditSettings.NONE, history, true, Map::of);
   }
 
   /** The port stands in the service {@code kubernetes}, so it has to be known before it is opened. */

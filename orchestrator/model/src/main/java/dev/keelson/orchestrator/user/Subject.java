@@ -10,7 +10,7 @@ import javax.security.auth.x500.X500Principal;
 /** Reads the user's name and groups from a certificate's subject. */
 public record Subject(String commonName, List<String> organizations) {
   /** The attribute that Kubernetes has registered for a user's UID. */
-  private static final String UID = "1.3.6.1.4.1.57683.2";
+  public static final String UID = "1.3.6.1.4.1.57683.2";
   private static final String UID_TYPE = "KUBEUID";
 
   /** Reads a subject. As in Go, the last common name wins; without any, the name is empty. */

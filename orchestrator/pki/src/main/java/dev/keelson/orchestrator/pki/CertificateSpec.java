@@ -9,10 +9,11 @@ import java.util.Set;
  *
  * @param organizations groups, for Kubernetes
  * @param others further alternative names as they were requested: mail addresses and URIs
+ * @param uid the user's UID, for Kubernetes; may be empty
  */
 public record CertificateSpec(
     String commonName, List<String> organizations, ServingNames names, OtherNames others, Set<Usage> usages,
-    Duration lifetime) {
+    Duration lifetime, String uid) {
   private static final ServingNames NO_NAMES = new ServingNames(List.of(), List.of());
 
   /** Alternative names other than host names and addresses. */
@@ -32,18 +33,18 @@ public record CertificateSpec(
 
   static CertificateSpec server(String commonName, ServingNames names) {
     return new CertificateSpec(commonName, List.of(), names, OtherNames.NONE,
-        Set.of(Usage.DIGITAL_SIGNATURE, Usage.KEY_ENCIPHERMENT, Usage.SERVER_AUTH), PkiLimits.LIFETIME);
+        Set.of(Usage.DIGITAL_SIGNATURE, Usage.KEY_ENCIPHERMENT, Usage.SERVER_AUTH), PkiLimits.LIFETIME, "");
   }
 
   /** Returns the form for a store member, which is both server and client to its peers. */
   static CertificateSpec peer(String commonName, ServingNames names) {
     return new CertificateSpec(commonName, List.of(), names, OtherNames.NONE,
         Set.of(Usage.DIGITAL_SIGNATURE, Usage.KEY_ENCIPHERMENT, Usage.SERVER_AUTH, Usage.CLIENT_AUTH),
-        PkiLimits.LIFETIME);
+        PkiLimits.LIFETIME, "");
   }
 
   public static CertificateSpec client(String user, List<String> groups, Duration lifetime) {
     return new CertificateSpec(user, groups, NO_NAMES, OtherNames.NONE,
-        Set.of(Usage.DIGITAL_SIGNATURE, Usage.KEY_ENCIPHERMENT, Usage.CLIENT_AUTH), lifetime);
+        Set.of(Usage.DIGITAL_SIGNATURE, Usage.KEY_ENCIPHERMENT, Usage.CLIENT_AUTH), lifetime, "");
   }
 }

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.pki;
 
+import dev.keelson.orchestrator.user.Subject;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -14,6 +15,7 @@ import java.time.InstantSource;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
@@ -112,6 +114,9 @@ public final class Issuer {
     var name = new X500NameBuilder(BCStyle.INSTANCE);
     form.organizations().forEach(organization -> name.addRDN(BCStyle.O, organization));
     name.addRDN(BCStyle.CN, form.commonName());
+    if (!form.uid().isEmpty()) {
+      name.addRDN(new ASN1ObjectIdentifier(Subject.UID), form.uid());
+    }
     return name.build();
   }
 

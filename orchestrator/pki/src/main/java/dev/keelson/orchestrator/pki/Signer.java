@@ -54,12 +54,13 @@ public enum Signer {
    * Signs a request that is approved and has no {@link #rejectionReason}.
    *
    * @param lifetime at most the signer's maximum; the certificate never outlives the CA
+   * @param uid the user's UID; may be empty
    */
   public static X509Certificate sign(
-      Issuer issuer, Identity authority, SigningRequest request, Set<Usage> usages, Duration lifetime) {
+      Issuer issuer, Identity authority, SigningRequest request, Set<Usage> usages, Duration lifetime, String uid) {
     return issuer.sign(authority,
         new CertificateSpec(
-            request.commonName(), request.organizations(), request.names(), request.others(), usages, lifetime),
+            request.commonName(), request.organizations(), request.names(), request.others(), usages, lifetime, uid),
         request.key());
   }
 

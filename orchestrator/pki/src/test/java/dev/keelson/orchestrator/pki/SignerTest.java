@@ -38,7 +38,7 @@ class SignerTest {
     assertEquals(new ServingNames(List.of("a.example"), List.of(InetAddress.ofLiteral("10.0.0.7"))), request.names());
     assertEquals(new CertificateSpec.OtherNames(List.of("m@example.com"), List.of("spiffe://x/y")), request.others());
     var authority = ISSUER.createCa("kubernetes", Duration.ofDays(30));
-    var signed = Signer.sign(ISSUER, authority, request, CLIENT, Duration.ofDays(1));
+    var signed = Signer.sign(ISSUER, authority, request, CLIENT, Duration.ofDays(1), "");
     Files.writeString(directory.resolve("ca.crt"), Certificates.pem(authority.chain()));
     Files.writeString(directory.resolve("c.crt"), Certificates.pem(List.of(signed)));
     assertTrue(Openssl.run(directory, "verify", "-x509_strict", "-purpose", "sslclient", "-verify_hostname",

@@ -2,9 +2,7 @@ package dev.keelson.orchestrator.client.join;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.keelson.orchestrator.client.ApiClient;
-import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.Patch;
-import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.pki.DetachedSignature;
@@ -19,7 +17,6 @@ import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
 import dev.keelson.orchestrator.types.rbac.v1.ClusterRoleBinding;
 import dev.keelson.orchestrator.types.rbac.v1.Role;
 import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
-import dev.keelson.orchestrator.value.Times;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
@@ -27,6 +24,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Creates bootstrap tokens, and what nodes need to join with them: the signed information about the cluster, and
@@ -36,9 +34,7 @@ public final class JoinTokens {
   /** POST creates the server token, or a new one with {@code rotate}, and returns its {@code id} and {@code file}. */
   public static final String SERVER_TOKEN_PATH = "/keelson/v1/server-token";
 
-  private static final String GROUP = "system:bootstrappers:keelson:nodes";
-  private static final String TYPE = "bootstrap.kubernetes.io/token";
-  private static final String FOR_NODES = "for nodes that join";
+  private static final String GROUP = TokenSecrets.GROUP;
   private static final String CSR_ROLES = "system:certificates.k8s.io:certificatesigningrequests:";
   private static final ObjectKey INFO = new ObjectKey("kube-public", "cluster-info");
 
@@ -61,7 +57,13 @@ public final class JoinTokens {
    * @param lifetime zero for unlimited
    */
   public void register(JoinToken token, Duration lifetime) throws IOException {
-    ensure(Secret.TYPE, "kube-system", secret(token, lifetime));
+    register(token, lifetime, List.of());
+  }
+
+  /** Registers a token whose user is in these {@link TokenGroups}. */
+  public void register(JoinToken token, Duration lifetime, List<String> groups) throws IOException {
+    var expiry = Optional.of(clock.instant().plus(lifetime)).filter(_ -> !lifetime.isZero());
+    ensure(Secret.TYPE, TokenSecrets.NAMESPACE, TokenSecrets.of(token, expiry, groups));
     grantNodePermissions();
     publishClusterInfo();
     sign(token);
@@ -76,8 +78,8 @@ public final class JoinTokens {
     return "jws-kubeconfig-" + id;
   }
 
-  public void revoke(String id) {
-    client.deleteIfExists(Secret.TYPE, new ObjectKey("kube-system", secretName(id)), Deletion.defaults());
+  public TokenSecrets secrets() {
+    return new TokenSecrets(client);
   }
 
   /** Publishes the present CAs in {@code cluster-info}, if that exists, after the former ones were replaced. */
@@ -92,29 +94,13 @@ public final class JoinTokens {
     var patch = ConfigMap.empty();
     var data = patch.editData();
     data.put("kubeconfig", kubeconfig);
-    for (var secret : secrets()) {
-      var id = value(secret, "token-id");
+    for (var secret : secrets().all()) {
+      var id = TokenSecrets.value(secret, "token-id");
       if (info.get().data().containsKey(signatureField(id))) {
-        data.put(signatureField(id), DetachedSignature.of(kubeconfig, id, value(secret, "token-secret")));
+        data.put(signatureField(id), DetachedSignature.of(kubeconfig, id, TokenSecrets.value(secret, "token-secret")));
       }
     }
     client.patch(ConfigMap.TYPE, INFO, Patch.merge(patch));
-  }
-
-  /** Invalidates the node tokens that {@link #register} has created, and returns their number. */
-  public int revokeNodeTokens() {
-    var ids = secrets().stream().filter(secret -> value(secret, "description").equals(FOR_NODES))
-        .map(secret -> value(secret, "token-id")).toList();
-    ids.forEach(this::revoke);
-    return ids.size();
-  }
-
-  private List<Secret> secrets() {
-    return client.list(Secret.TYPE, new Selection("kube-system", "", "type=" + TYPE));
-  }
-
-  private static String value(Secret secret, String key) {
-    return new String(secret.data().getOrZero(key), StandardCharsets.UTF_8);
   }
 
   /** Permits nodes to get a non-resource URL, with a role and a binding of that name. */
@@ -122,25 +108,6 @@ public final class JoinTokens {
     ensure(ClusterRole.TYPE, "",
         ClusterRole.empty().setMetadata(named(name)).setRules(List.of(Permissions.paths("get", path))));
     bind(name, name, "system:nodes");
-  }
-
-  private static String secretName(String id) {
-    return "bootstrap-token-" + id;
-  }
-
-  private Secret secret(JoinToken token, Duration lifetime) {
-    var secret = Secret.empty().setMetadata(named(secretName(token.id()))).setType(TYPE);
-    var data = secret.editStringData();
-    data.put("token-id", token.id());
-    data.put("token-secret", token.secret());
-    data.put("usage-bootstrap-authentication", "true");
-    data.put("usage-bootstrap-signing", "true");
-    data.put("auth-extra-groups", GROUP);
-    data.put("description", token.isForServers() ? "for servers and nodes that join" : FOR_NODES);
-    if (!lifetime.isZero()) {
-      data.put("expiration", Times.seconds(clock.instant().plus(lifetime)));
-    }
-    return secret;
   }
 
   private void publishClusterInfo() throws IOException {

@@ -45,6 +45,11 @@ public final class ClientAuthentication {
         .withGroup(Names.AUTHENTICATED);
   }
 
+  /** Empties the cache, after tokens were revoked. */
+  public void forgetTokens() {
+    tokens.clear();
+  }
+
   private Optional<User> byCertificate(HttpCall call) {
     try {
       return certificates.get().authenticate(call.clientCertificates());

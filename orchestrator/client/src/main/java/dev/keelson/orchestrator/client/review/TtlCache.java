@@ -29,6 +29,10 @@ final class TtlCache<K, V> {
     return clock.instant().isBefore(entry.until);
   }
 
+  void clear() {
+    entries.clear();
+  }
+
   void put(K key, V result, Duration ttl) {
     if (entries.size() >= ENTRIES_MAX) {
       entries.values().removeIf(entry -> !isFresh(entry));

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.controller.certificate;
 
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.client.join.LockOut;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
@@ -72,7 +73,9 @@ public final class SigningController implements Controller {
           .setLastUpdateTime(now);
     } else {
       var ca = caSupplier.get();
-      var certificate = Signer.sign(issuer, ca, request.parsed(), request.usages(), lifetime(object));
+      var uid = Optional.of(object.annotation(LockOut.ANNOTATION))
+          .filter(text -> signer == Signer.KUBE_APISERVER_CLIENT_KUBELET && text.matches("[0-9a-f]{32}")).orElse("");
+      var certificate = Signer.sign(issuer, ca, request.parsed(), request.usages(), lifetime(object), uid);
       var pem = Certificates.pem(ca.chainOf(certificate));
       status.setCertificate(pem.getBytes(StandardCharsets.US_ASCII));
     }

@@ -98,7 +98,7 @@ public final class TokenRegistration {
   }
 
   private void publish(ServerTokens.Current current) throws IOException {
-    current.predecessor().ifPresent(objects.get()::revoke);
+    current.predecessor().ifPresent(objects.get().secrets()::revokeServerToken);
     objects.get().register(current.token(), Duration.ZERO);
   }
 }

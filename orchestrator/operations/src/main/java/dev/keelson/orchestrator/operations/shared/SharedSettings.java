@@ -44,7 +44,8 @@ public final class SharedSettings {
       "enable-admission-plugins", "disable-admission-plugins", "runtime-config", "api-virtual-address",
       "pod-network", "disable-network-policy", "disable-kube-proxy", "disable",
       "history-retention", "history-max-bytes", "history-include", "console", "emulated-version",
-      "disable-force-detach-on-timeout", "failover", "rebalance", "list-removed-versions", "protections")).toList();
+      "disable-force-detach-on-timeout", "failover", "rebalance", "list-removed-versions", "protections",
+      "fencing-namespaces")).toList();
 
   /** The values assumed if the record was written by a version without these flags. */
   private static final Map<String, String> UNRECORDED = Map.ofEntries(
@@ -52,11 +53,12 @@ public final class SharedSettings {
       entry("history-retention", "24h"), entry("history-max-bytes", "64Mi"), entry("history-include", ""),
       entry("console", "true"), entry("emulated-version", ""), entry("disable-force-detach-on-timeout", "false"),
       entry("disable", ""), entry("failover", "kubernetes"), entry("rebalance", "false"),
-      entry("list-removed-versions", "true"), entry("protections", ""));
+      entry("list-removed-versions", "true"), entry("protections", ""), entry("fencing-namespaces", ""));
 
   /** Lists whose order has no meaning. */
   private static final Set<String> UNORDERED =
-      Set.of("enable-admission-plugins", "disable-admission-plugins", "history-include", "disable", "protections");
+      Set.of("enable-admission-plugins", "disable-admission-plugins", "history-include", "disable", "protections",
+          "fencing-namespaces");
 
   private final CommandSpec command;
 
