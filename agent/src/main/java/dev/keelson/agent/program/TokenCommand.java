@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.client.join.JoinTicket;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.client.join.JoinTokens;
 import dev.keelson.orchestrator.client.join.ServerUrls;
+import dev.keelson.orchestrator.client.join.TokenGroups;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pki.Certificates;
 import dev.keelson.orchestrator.status.Reason;
@@ -59,8 +60,13 @@ public final class TokenCommand implements Callable<Integer> {
   private List<String> servers = List.of();
 
   @Option(names = "--ttl", paramLabel = "TIME", converter = DurationConverter.class,
-      description = "Lifetime of a node token; 0s for no expiry (default: 24h).")
+      description = "Lifetime of the token; 0s for no expiry. With --as=server, it creates a token that expires and"
+          + " opens no backups (default: 24h for a node token).")
   private @Nullable Duration lifetime;
+
+  @Option(names = "--node", paramLabel = "NAME",
+      description = "Make a node token that is valid only for this name, and may replace a node that is not Ready.")
+  private @Nullable String node;
 
   @Option(names = "--rotate",
       description = "Invalidate all node tokens, or with --as=server the server token, and print a new one.")
@@ -76,7 +82,10 @@ public final class TokenCommand implements Callable<Integer> {
       try (var transport = new HttpsTransport(config, "keelson")) {
         var client = new RestClient(transport);
         var urls = given.isEmpty() ? ServerUrls.find(client, config) : given;
-        var token = role.equals("server") ? serverToken(client) : nodeToken(client, file, urls.getFirst());
+        var token = role.equals("server") ? serverToken(client) : nodeToken(tokens(client, file, urls.getFirst()));
+        if (token.isForServers() && lifetime != null && lifetime.isPositive()) {
+          token = expiring(token, lifetime, tokens(client, file, urls.getFirst()));
+        }
         if (given.isEmpty() && ServerUrls.isLoopback(urls.getFirst())) {
           System.err.println("keelson token: only this machine can reach " + urls.getFirst() + "; for others, start"
               + " the server with a --bind-address and --advertise-address that they can reach");
@@ -96,8 +105,11 @@ public final class TokenCommand implements Callable<Integer> {
     if (!role.equals("node") && !role.equals("server")) {
       throw new UserError("--as=" + role + " is unknown: use --as=node or --as=server");
     }
-    if (role.equals("server") && lifetime != null) {
-      throw new UserError("the server token does not expire: remove --ttl, and replace the token with --rotate");
+    if (role.equals("server") && node != null) {
+      throw new UserError("a server token is valid for any server: remove --node or --as=server");
+    }
+    if (node != null && !node.matches("[a-z0-9]([a-z0-9.-]{0,238}[a-z0-9])?")) {
+      throw new UserError("--node is not the name of a node: give one that \"kubectl get nodes\" could show");
     }
     if (lifetime != null && lifetime.isNegative()) {
       throw new UserError("--ttl must not be negative: use a duration such as 2h, or 0s for no expiry");
@@ -120,7 +132,7 @@ public final class TokenCommand implements Callable<Integer> {
     return Path.of(ADMIN_KUBECONFIG);
   }
 
-  private JoinToken nodeToken(RestClient client, Path file, String url) throws IOException {
+  private static JoinTokens tokens(RestClient client, Path file, String url) throws IOException {
     // A controller publishes the CA a moment after the first start.
     var published = client.find(ConfigMap.TYPE, ROOT_CA);
     var authorities = published.isEmpty() ? Kubeconfig.authorities(file)
@@ -129,12 +141,22 @@ public final class TokenCommand implements Callable<Integer> {
       throw new UserError("the cluster has not published its CA in the ConfigMap " + ROOT_CA.name()
           + ": check that its controllers are running");
     }
+    return new JoinTokens(client, url, authorities, ForwardClock.SYSTEM);
+  }
+
+  private static JoinToken expiring(JoinToken permanent, Duration lifetime, JoinTokens tokens) throws IOException {
+    var token = permanent.derive(JoinToken.forNodes(new SecureRandom()));
+    tokens.register(token, lifetime, List.of(TokenGroups.derivedFrom(permanent.id())));
+    return token;
+  }
+
+  private JoinToken nodeToken(JoinTokens tokens) throws IOException {
     var token = JoinToken.forNodes(new SecureRandom());
-    var tokens = new JoinTokens(client, url, authorities, ForwardClock.SYSTEM);
     if (rotate) {
       System.err.println("keelson token: node tokens invalidated: " + tokens.secrets().revokeNodeTokens());
     }
-    tokens.register(token, Objects.requireNonNullElse(lifetime, LIFETIME));
+    tokens.register(token, Objects.requireNonNullElse(lifetime, LIFETIME),
+        node == null ? List.of() : List.of(TokenGroups.ofNode(node)));
     return token;
   }
 

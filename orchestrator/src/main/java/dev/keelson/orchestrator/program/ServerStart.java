@@ -220,7 +220,7 @@ final class ServerStart {
     }
     var api = options.api();
     var host = new JoinRoutes.Host(api.advertisedUrl(), keyCheck, keys, options.shared(), api.names.given(),
-        settings.features().learnersMax());
+        settings.features().learnersMax(), options.protections().has(Protection.NODE_NAMES));
     closer.add(new AccessFiles(started.store(), settings.member().name(), options.shared().accessFiles(),
         () -> new Witnesses(started.store()).servers(members.list()).stream().map(member -> member.name()).toList())
         .start());

@@ -17,6 +17,7 @@ import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.client.join.JoinTokens;
 import dev.keelson.orchestrator.client.join.RestoreNotice;
 import dev.keelson.orchestrator.client.join.ServerJoinClient;
+import dev.keelson.orchestrator.client.join.TokenGroups;
 import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.join.ReturningServer;
@@ -24,6 +25,7 @@ import dev.keelson.orchestrator.operations.status.ServerView;
 import dev.keelson.orchestrator.pod.Taints;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import dev.keelson.orchestrator.types.authentication.v1.SelfSubjectReview;
 import dev.keelson.orchestrator.types.core.v1.Endpoints;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.NodeAddress;
@@ -85,6 +87,14 @@ final class ApiCluster implements Cluster, AutoCloseable {
         return Optional.empty(); // a token from an earlier release
       }
       throw refused;
+    }
+  }
+
+  @Override
+  public Optional<String> nodeOfToken(Verified cluster) {
+    try (var transport = discovered(cluster).connect()) {
+      return TokenGroups.node(new RestClient(transport).create(SelfSubjectReview.TYPE, "", SelfSubjectReview.empty())
+          .status().userInfo().groups());
     }
   }
 

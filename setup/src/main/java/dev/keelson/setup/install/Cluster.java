@@ -28,6 +28,9 @@ interface Cluster {
   /** The node of that name; empty if there is none, or if the token may not see it. */
   Optional<KnownNode> node(Verified cluster, String name);
 
+  /** The node for which the token was made; empty if it is for any. */
+  Optional<String> nodeOfToken(Verified cluster);
+
   /** Whether the cluster confirms that the member is not, or no longer, one of its own. Needs a server token. */
   boolean lacksMember(Verified cluster, String id);
 

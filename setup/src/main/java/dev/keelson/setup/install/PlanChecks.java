@@ -4,6 +4,7 @@ import dev.keelson.agent.runtime.containerd.DropIns;
 import dev.keelson.agent.runtime.registry.Registries;
 import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
+import dev.keelson.orchestrator.client.join.Protection;
 import dev.keelson.orchestrator.encryption.EncryptionConfig;
 import dev.keelson.orchestrator.operations.backup.ScheduleFlags;
 import dev.keelson.orchestrator.operations.shared.SharedSettings;
@@ -145,19 +146,29 @@ final class PlanChecks {
     }
   }
 
-  /** Refuses a name in use, unless that Node has this machine's address, as after a reset or a killed join. */
+  /**
+   * Refuses a name in use, unless the token was made for it. Without the protection node-names, or for a server, it is
+   * enough that the Node has this machine's address, as after a reset or a killed join.
+   */
   private void checkNodeName() throws IOException {
     if (plan.cluster().isEmpty() || plan.files().nodeCredentials().isPresent()) {
       return;
     }
+    var joined = plan.cluster().get();
     var name = plan.identity().name();
-    var uid = plan.files().nodeUid();
-    var addresses = cluster.node(plan.cluster().get(), name)
-        .filter(node -> !node.unclaimed() && !uid.equals(Optional.of(node.uid()))).map(Cluster.KnownNode::addresses);
-    if (addresses.isPresent() && !addresses.get().contains(plan.identity().address())) {
-      throw new UserError("the cluster already has a node named " + name + " (" + String.join(", ", addresses.get())
+    var known = cluster.node(joined, name);
+    if (known.isEmpty() || cluster.nodeOfToken(joined).equals(Optional.of(name))) {
+      return;
+    }
+    var node = known.get();
+    boolean isProtected =
+        plan.role() == Role.NODE && Protection.NODE_NAMES.isIn(joined.settings().getOrDefault(Protection.FLAG, ""));
+    if (isProtected || !(node.unclaimed() || plan.files().nodeUid().equals(Optional.of(node.uid()))
+        || node.addresses().contains(plan.identity().address()))) {
+      throw new UserError("the cluster already has a node named " + name + " (" + String.join(", ", node.addresses())
           + "): choose another name with --node-name=NAME, or if that machine is gone, run \"keelson remove " + name
-          + "\" on a server");
+          + "\" on a server" + (isProtected ? "; to take its place, use a token from \"keelson token --node=" + name
+              + "\"" : ""));
     }
   }
 

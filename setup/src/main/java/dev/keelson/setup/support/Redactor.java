@@ -29,7 +29,7 @@ final class Redactor {
       Pattern.compile("(://)[^\\s/\"]{1,512}(?=@)"),
       Pattern.compile("(Bearer |Basic )[\\w.~+/=-]{8,}+"),
       // A join token. Its ID is public, and says which one was used.
-      Pattern.compile("([a-z0-9]{6}\\.)[a-z0-9]{16}(?:\\.[a-z0-9]{32})?(?![a-z0-9])"),
+      Pattern.compile("([a-z0-9]{6}\\.)[a-z0-9]{16}(?:\\.[a-z0-9]{32,40})?(?![a-z0-9])"),
       Pattern.compile("()eyJ[\\w-]{8,4096}+\\.[\\w.-]++"),
       Pattern.compile("(" + NAME + "(?:" + QUOTE + ")?(?:=|: ?)" + QUOTE + ")[^\"'\\\\\\n]++"),
       Pattern.compile("(" + NAME + "=)[^\\s\"'\\\\&]++"),

@@ -263,6 +263,11 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
   }
 
   @Override
+  public Optional<String> nodeOfToken(Verified verified) {
+    return Optional.ofNullable(cluster.nodeOfToken);
+  }
+
+  @Override
   public boolean servesAsNode(MachineFiles files, Identity node, int port) {
     return cluster.runningAgents.contains(node.address());
   }

@@ -484,6 +484,16 @@ final class InstallerTest {
   }
 
   @Test
+  void a_protected_name_needs_a_token_that_was_made_for_it() throws Exception {
+    cluster.settings.put("protections", "lock-out,node-names");
+    cluster.nodes.put("m2", List.of("10.0.0.2"));
+    refused("keelson token --node=m2", "join", nodeTicket);
+    cluster.nodes.put("m2", List.of("10.0.0.77"));
+    cluster.nodeOfToken = Optional.of("m2");
+    assertTrue(machine.run("join", nodeTicket).contains("Node m2 is Ready"));
+  }
+
+  @Test
   void a_unit_that_keeps_failing_ends_the_wait_with_its_own_error() throws Exception {
     machine.failing.put(Unit.SERVER, List.of("{\"level\":\"error\",\"msg\":\"the disk is full\"}",
         "{\"level\":\"info\",\"msg\":\"closed\"}"));

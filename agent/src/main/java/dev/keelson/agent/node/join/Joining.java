@@ -31,7 +31,7 @@ public final class Joining {
 
   static final String REMEDY =
       ": run \"keelson rejoin TOKEN@SERVER\", or start the agent with --join=TOKEN@SERVER"
-          + " (\"keelson token\" on a server prints the value)";
+          + " (\"keelson token\" on a server prints the value; add --node=NAME if the Node exists)";
 
   /** A node must start without its cluster too, so addresses that it already has get less time than new ones. */
   private static final Duration KNOWN_ADDRESS_TIMEOUT = Duration.ofSeconds(3);

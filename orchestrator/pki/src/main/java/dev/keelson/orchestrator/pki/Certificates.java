@@ -86,7 +86,7 @@ public final class Certificates {
   }
 
   /** Returns the certificate's DNS names and IP addresses. */
-  static ServingNames names(X509Certificate certificate) throws IOException {
+  public static ServingNames names(X509Certificate certificate) throws IOException {
     Set<String> hosts = new TreeSet<>();
     var addresses = new ArrayList<InetAddress>();
     try {

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.client.join;
 
+import dev.keelson.base.Sha256;
 import dev.keelson.base.TextFile;
 import dev.keelson.base.Typography;
 import dev.keelson.orchestrator.pki.SharedSecretFile;
@@ -24,11 +25,14 @@ public record JoinToken(String id, String secret, Optional<String> key) {
   /** A file in the same directory with a node token, which the server registers at start and then deletes. */
   public static final String INITIAL_NODE_FILE = "initial-node-token";
 
-  private static final Pattern FORMAT = Pattern.compile("([a-z0-9]{6})\\.([a-z0-9]{16})(?:\\.([a-z0-9]{32}))?");
+  private static final Pattern FORMAT =
+      Pattern.compile("([a-z0-9]{6})\\.([a-z0-9]{16})(?:\\.([a-z0-9]{32}|[a-z0-9]{40}))?");
   private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz0123456789";
   private static final int ID_LENGTH = 6;
   private static final int SECRET_LENGTH = 16;
   private static final int KEY_LENGTH = 32;
+  /** Earlier releases refuse this length. They would make such a token the cluster's permanent one. */
+  private static final int EXPIRING_KEY_LENGTH = 40;
 
   public static Optional<JoinToken> parse(String text) {
     var parts = FORMAT.matcher(Typography.strip(text));
@@ -47,6 +51,20 @@ public record JoinToken(String id, String secret, Optional<String> key) {
     return new JoinToken(
         randomString(random, ID_LENGTH), randomString(random, SECRET_LENGTH),
         Optional.of(randomString(random, KEY_LENGTH)));
+  }
+
+  /**
+   * Returns an expiring server token with the id and secret of a node token. Its key is derived from this permanent
+   * token's, so no server has to store it.
+   */
+  public JoinToken derive(JoinToken part) {
+    var derived = Sha256.hex(String.join(" ", "keelson expiring token v1", key.orElseThrow(), part.id));
+    return new JoinToken(part.id, part.secret, Optional.of(derived.substring(0, EXPIRING_KEY_LENGTH)));
+  }
+
+  /** Whether it is a server token from {@link #derive}, which opens no backups. */
+  public boolean isDerived() {
+    return key.filter(text -> text.length() == EXPIRING_KEY_LENGTH).isPresent();
   }
 
   private static String randomString(RandomGenerator random, int length) {

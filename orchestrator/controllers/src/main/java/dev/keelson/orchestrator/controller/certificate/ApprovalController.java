@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.controller.certificate;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.client.join.DiscoveredCluster;
-import dev.keelson.orchestrator.client.join.RestoreNotice;
+import dev.keelson.orchestrator.client.join.ReservedNames;
 import dev.keelson.orchestrator.controller.Controller;
 import dev.keelson.orchestrator.controller.ControllerContext;
 import dev.keelson.orchestrator.controller.Outcome;
@@ -25,14 +25,15 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Approves requests of nodes for client certificates, if the requester has permission. Denies the request of a
- * bootstrap token for the name of a node that is Ready: that certificate would give access to the Secrets of its pods.
- * Approves a node's request for its own serving certificate by {@link ServingRules}. Runs on ControlLoop workers.
+ * Approves requests of nodes for client certificates, if the requester has permission. A join token must also follow the
+ * {@link JoinRules}. Approves a node's request for its own serving certificate by {@link ServingRules}. Runs on
+ * ControlLoop workers.
  */
 public final class ApprovalController implements Controller {
   private static final Logger LOG = LoggerFactory.getLogger(ApprovalController.class);
@@ -83,7 +84,9 @@ public final class ApprovalController implements Controller {
   /** Approves a serving certificate, or leaves the request pending for an administrator if it breaks the rules. */
   private Outcome reviewServing(Csr request) {
     var node = request.user().substring(Names.NODE_PREFIX.length());
-    var rejection = ServingRules.rejectionReason(node, request.parsed().names(), nodes, apiAddresses());
+    var rejection = ServingRules.rejectionReason(node, request.parsed().names(), nodes, apiAddresses())
+        .or(() -> ReservedNames.read(client)
+            .flatMap(reserved -> ServingRules.reservedName(node, request.parsed().names(), reserved)));
     if (rejection.isEmpty()) {
       approve(request, "Auto approving kubelet serving certificate for the node's own name and addresses.");
       return Outcome.SETTLED;
@@ -132,23 +135,12 @@ public final class ApprovalController implements Controller {
       approve(request, "Auto approving self kubelet client certificate after SubjectAccessReview.");
     } else if (isAllowed(request, "nodeclient")) {
       var node = parsed.commonName().replaceFirst("^system:node:", "");
-      if (request.user().startsWith("system:bootstrap:") && isReady(node)) {
-        decide(request, new Condition("Denied", "True", "NodeNameInUse", nameInUse(node)));
-      } else {
-        approve(request, "Auto approving kubelet client certificate after SubjectAccessReview.");
-      }
+      var rejection = !request.user().startsWith(Names.BOOTSTRAP_PREFIX) ? Optional.<String>empty()
+          : JoinRules.rejectionReason(request.user(), request.object().spec().groups(), node,
+              nodes.get(ObjectKey.of(node)), ReservedNames.read(client));
+      rejection.ifPresentOrElse(why -> decide(request, new Condition("Denied", "True", "NodeNameInUse", why)),
+          () -> approve(request, "Auto approving kubelet client certificate after SubjectAccessReview."));
     }
-  }
-
-  private static String nameInUse(String node) {
-    return "a node named \"" + node + "\" already exists and is Ready. Choose another name with --node-name. To replace"
-        + " that node, stop it and wait until it is NotReady, or run: kubectl delete node " + node;
-  }
-
-  /** Ignores a Ready condition restored from a backup, until the node's agent reports again. */
-  private boolean isReady(String node) {
-    return nodes.get(ObjectKey.of(node))
-        .filter(object -> !RestoreNotice.isUnclaimed(object) && object.status().isTrue("Ready")).isPresent();
   }
 
   private boolean isAllowed(Csr request, String subresource) {

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.controller.certificate;
 
 import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.client.join.ReservedNames;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pki.ServingNames;
 import dev.keelson.orchestrator.types.core.v1.Node;
@@ -52,6 +53,14 @@ final class ServingRules {
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns which of the names belongs to the API, unless the node runs on a server. */
+  static Optional<String> reservedName(String node, ServingNames names, ReservedNames reserved) {
+    return Stream.concat(names.hosts().stream().filter(reserved::hasHost),
+            names.addresses().stream().map(IpSyntax::text).filter(reserved.addresses()::contains))
+        .filter(_ -> !reserved.servers().contains(node)).findFirst()
+        .map(name -> name + " is in the certificate of an API server");
   }
 
   private static Stream<InetAddress> addresses(Node node) {

@@ -82,7 +82,8 @@ final class JoinAttempts {
 
   private String explain(Refusal refused) {
     if (refused.reason() == Reason.UNAUTHORIZED) {
-      return "the token " + ticket.token().id() + " has been replaced: run \"keelson token --as=server\" on a server";
+      return "the token " + ticket.token().id() + (ticket.token().isDerived() ? " has expired" : " has been replaced")
+          + ": run \"keelson token --as=server\" on a server";
     }
     return !refused.text().startsWith("etcdserver: ") ? refused.text() : "the cluster cannot add a member now ("
         + refused.text() + "): check it with \"keelson status\" on a server, and try again";

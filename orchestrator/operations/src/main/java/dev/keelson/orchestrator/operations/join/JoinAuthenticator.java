@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.client.join.JoinSession;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.client.join.ServerJoinClient;
+import dev.keelson.orchestrator.client.join.TokenGroups;
 import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.user.User;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.SequencedSet;
@@ -31,7 +33,7 @@ final class JoinAuthenticator {
     this.random = random;
   }
 
-  String challenge(String user) {
+  String challenge(User user) {
     var _ = tokenOf(user);
     var challenge = JoinSession.randomHex(random);
     synchronized (challenges) {
@@ -44,7 +46,7 @@ final class JoinAuthenticator {
   }
 
   /** Decrypts a request, passes it to {@code handler}, and returns the encrypted response. */
-  String respond(String user, JsonNode request, UnaryOperator<byte[]> handler) {
+  String respond(User user, JsonNode request, UnaryOperator<byte[]> handler) {
     var session = new JoinSession(tokenOf(user), request.path("challenge").asText(), request.path("nonce").asText());
     if (session.nonce().isEmpty() || session.nonce().length() > NONCE_LENGTH_MAX) {
       throw Refusals.badRequest("the join request has no valid nonce");
@@ -60,12 +62,14 @@ final class JoinAuthenticator {
     return session.response().seal(handler.apply(plain), random);
   }
 
-  private JoinToken tokenOf(String user) {
-    if (!user.startsWith(BOOTSTRAP_USER)) {
+  private JoinToken tokenOf(User user) {
+    if (!user.name().startsWith(BOOTSTRAP_USER)) {
       throw Refusals.badRequest("a joining server must authenticate with the server token");
     }
-    var id = user.substring(BOOTSTRAP_USER.length());
-    return serverToken.get().filter(token -> token.id().equals(id))
+    var id = user.name().substring(BOOTSTRAP_USER.length());
+    return serverToken.get()
+        .filter(token -> token.id().equals(id) || user.isIn(TokenGroups.derivedFrom(token.id())))
+        .map(token -> token.id().equals(id) ? token : token.derive(new JoinToken(id, "", Optional.empty())))
         .orElseThrow(() -> Refusals.badRequest(ServerJoinClient.nodeTokenMessage(id)));
   }
 }

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.client.join.DiscoveredCluster;
 import dev.keelson.orchestrator.client.join.JoinSession;
 import dev.keelson.orchestrator.client.join.JoinToken;
 import dev.keelson.orchestrator.client.join.JoinTokens;
+import dev.keelson.orchestrator.client.join.ReservedNames;
 import dev.keelson.orchestrator.operations.shared.KeyCheck;
 import dev.keelson.orchestrator.operations.shared.KeyHandover;
 import dev.keelson.orchestrator.operations.shared.Records;
@@ -48,9 +49,10 @@ public final class JoinRoutes {
    * @param url the URL at which other machines reach its API
    * @param tlsNames its {@code --tls-san}
    * @param keyCheck the location and the flags of its keys
+   * @param reservesNames whether the protection {@link Protection#NODE_NAMES} is on
    */
   public record Host(String url, KeyCheck keyCheck, ClusterKeys keys, SharedSettings settings, List<String> tlsNames,
-      int learnersMax) {
+      int learnersMax, boolean reservesNames) {
     Path certDir() {
       return keyCheck.certDir();
     }
@@ -75,7 +77,7 @@ public final class JoinRoutes {
   }
 
   /** Adds the routes, and starts to register this server's tokens; closing the result stops that. */
-  public AutoCloseable addTo(ApiServer server, KeyHandover handover) {
+  public AutoCloseable addTo(ApiServer server, KeyHandover handover) throws IOException {
     serverTokens.ifPresent(tokens -> handover.onChange(() -> tokens.reseal(seal(host))));
     var registration = new TokenRegistration(host.certDir(), serverTokens,
         () -> new JoinTokens(server.client(User.SERVER), host.url(), server.keys().get().rootAuthorities(), clock),
@@ -84,13 +86,19 @@ public final class JoinRoutes {
         .add("GET", DiscoveredCluster.SETTINGS_PATH, call -> reply(call, host.settings().current(store)))
         .add("POST", JoinTokens.SERVER_TOKEN_PATH, call -> serverToken(call, registration))
         .add("POST", JoinSession.CHALLENGE_PATH,
-            call -> reply(call, Map.of("challenge", authenticator.challenge(call.user().name()))))
+            call -> reply(call, Map.of("challenge", authenticator.challenge(call.user()))))
         .add("POST", JoinSession.CHECK_PATH, call -> replyEncrypted(call, _ -> new byte[0]))
         .add("POST", JoinSession.MEMBER_PATH, call -> replyEncrypted(call,
             json -> ReturningServer.handle(json, members).orElseGet(() -> admit(json))));
     var tasks = new Closer();
     tasks.add(registration.start());
     serverTokens.ifPresent(tokens -> tasks.add(tokens.follow()));
+    if (host.reservesNames()) {
+      var names = new ServerNames(store, members, host.keys().serving().certificate());
+      server.routes().add("GET", ReservedNames.PATH, call -> call.replyBytes(200, "application/json",
+          Records.encode(names.reserved(serverTokens.flatMap(ServerTokens::read).map(JoinToken::id).orElse("")))));
+      tasks.add(names.start());
+    }
     return tasks;
   }
 
@@ -106,7 +114,7 @@ public final class JoinRoutes {
   }
 
   private void replyEncrypted(ApiCall call, UnaryOperator<byte[]> handler) {
-    reply(call, Map.of("sealed", authenticator.respond(call.user().name(), body(call), handler)));
+    reply(call, Map.of("sealed", authenticator.respond(call.user(), body(call), handler)));
   }
 
   private byte[] admit(byte[] json) {

@@ -13,6 +13,7 @@ import dev.keelson.orchestrator.pki.KeyFingerprints;
 import dev.keelson.orchestrator.pki.KeyFlags;
 import dev.keelson.orchestrator.pki.SharedKeyFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -69,7 +70,11 @@ public record ServerJoin(Optional<JoinTicket> ticket, Settings settings, Path ce
       var grant = new JoinAttempts(given, clock).run(request);
       new JoinedState(request.name(), request.peerUrls(), grant.tlsNames(), false).write(dataDirectory());
       SharedKeyFiles.install(certDir, grant.keyFiles());
-      given.token().write(certDir.resolve(JoinToken.SERVER_FILE));
+      if (given.token().isDerived()) {
+        Files.deleteIfExists(certDir.resolve(JoinToken.SERVER_FILE)); // the permanent one comes from the store
+      } else {
+        given.token().write(certDir.resolve(JoinToken.SERVER_FILE));
+      }
       member.join(grant.clusterId(), grant.memberId(), grant.members());
       LOG.info("Joined as learner {} and received the cluster's keys", Long.toHexString(grant.memberId()));
     }

@@ -75,7 +75,7 @@ final class ServerTokens {
    * @param create whether to generate a token if there is none
    */
   synchronized Optional<Current> reconcile(boolean create) throws IOException {
-    var own = JoinToken.read(file).filter(JoinToken::isForServers);
+    var own = JoinToken.read(file).filter(token -> token.isForServers() && !token.isDerived());
     if (!create && own.isEmpty() && read().isEmpty()) {
       return Optional.empty();
     }

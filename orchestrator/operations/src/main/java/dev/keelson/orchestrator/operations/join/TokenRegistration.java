@@ -50,6 +50,9 @@ public final class TokenRegistration {
     if (JoinToken.read(server).filter(token -> !token.isForServers()).isPresent()) {
       throw new UserError(server + " contains a node token: delete the file, and run \"keelson token --as=server\"");
     }
+    if (JoinToken.read(server).filter(JoinToken::isDerived).isPresent()) {
+      throw new UserError(server + " contains a token that expires: delete the file");
+    }
     var node = certDir.resolve(JoinToken.INITIAL_NODE_FILE);
     if (JoinToken.read(node).filter(JoinToken::isForServers).isPresent()) {
       throw new UserError(node + " contains a server token: delete the file, and run \"keelson token\"");
