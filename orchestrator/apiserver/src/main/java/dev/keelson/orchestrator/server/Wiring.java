@@ -5,8 +5,10 @@ import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.admission.PermissionCheck;
 import dev.keelson.orchestrator.admission.plugin.DeviceAccess;
 import dev.keelson.orchestrator.admission.plugin.DeviceTaintTimes;
+import dev.keelson.orchestrator.admission.plugin.FencingNamespaces;
 import dev.keelson.orchestrator.admission.plugin.Plugins;
 import dev.keelson.orchestrator.admission.plugin.RoleEscalation;
+import dev.keelson.orchestrator.admission.plugin.node.OwnDevicePools;
 import dev.keelson.orchestrator.admission.plugin.node.SuccessorRequests;
 import dev.keelson.orchestrator.admission.policy.ParameterAccess;
 import dev.keelson.orchestrator.aggregate.Aggregator;
@@ -287,11 +289,14 @@ final class Wiring {
         new BuiltInKinds(settings.runtime().release()), new CustomKinds(settings.runtime().release()));
     PermissionCheck permission = (user, verb, group, resource, namespace, name) -> access.authorizer()
         .decide(Attributes.ofResource(user, verb, group, resource, namespace, name)).isAllowed();
+    var restrictions = settings.restrictions();
     var admission = Plugins.standard(lookup, permission,
         idRandom, extensions.plugins(schema, kinds), settings.admission(), settings.runtime().release())
         .prepend(new DeviceTaintTimes(clock),
             new DeviceAccess(lookup, access.authorizer(), settings.runtime().release()))
-        .prepend(new SuccessorRequests(settings.restrictions().lockOuts()::successorUid), _ -> { })
+        .prepend(new SuccessorRequests(restrictions.lockOuts()::successorUid), _ -> { })
+        .append(new FencingNamespaces(restrictions.fencingNamespaces()))
+        .append(restrictions.ownDevicePools() ? new OwnDevicePools() : _ -> { })
         .append(new ParameterAccess(lookup, permission))
         .append(new RoleEscalation(new Escalation(access.roles(), access.authorizer())));
     var writePipeline = new WritePipeline(schema, kinds,
