@@ -191,7 +191,8 @@ final class Wiring {
         requestTimeout());
     CatchUp catchUp = catchUp(backend);
     var stale = new StaleCalls(catchUp, changes);
-    Auth auth = closer.add(Auth.open(settings.auth(), reservation, all.accounts, backend, stale, time));
+    Auth auth = closer.add(Auth.open(
+        settings.auth(), reservation, new Quota(settings.client().quotaBytes()), all.accounts, backend, stale, time));
     var callChecks = new CallChecks(auth, all.members::isLearner, new RecoveryRequired(all.replica));
     var services = new Services(settings, backend, changes,
         new Services.StateListeners(all.hub, all.keeper, all.version), callChecks, directory.path(), upkeep);

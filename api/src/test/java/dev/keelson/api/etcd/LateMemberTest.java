@@ -112,7 +112,7 @@ final class LateMemberTest {
 
   private RunningMember start(int index) throws Exception {
     return parts.add(RunningMember.start(members.settings(index, "--bcrypt-cost=4"),
-        new Reservation(List.copyOf(reserved), _ -> index != 2, false), (_, _) -> { }));
+        new Reservation(List.copyOf(reserved), _ -> index != 2, false, () -> false), (_, _) -> { }));
   }
 
   private CompletableFuture<HttpResponse<Stream<String>>> send(RunningMember to, String line, String... credentials) {

@@ -60,7 +60,8 @@ class ReservationTest {
         "--advertise-client-urls=http://127.0.0.1:2379", "--listen-peer-urls=http://127.0.0.1:0",
         "--heartbeat-interval=1000", "--election-timeout=10000"), Map.of());
     var member = PARTS.add(RunningMember.start(assertInstanceOf(Settings.Request.Start.class, request).settings(),
-        new Reservation(List.of("/registry/"), ends -> isAdministrator(ends.client().getHostString()), true),
+        new Reservation(List.of("/registry/"), ends -> isAdministrator(ends.client().getHostString()), true,
+            () -> true),
         (_, _) -> { }));
     member.ready().get(60, TimeUnit.SECONDS);
     ports = member.clientAddresses();

@@ -122,6 +122,7 @@ final class ServerStart {
       join.recordPromotion();
     }
     requireRole(started, true);
+    retry(started, "read the cluster's settings", () -> options.shared().inherit(started.store(), Protection.FLAG));
     followKeys(started);
     return started;
   }
@@ -154,7 +155,8 @@ final class ServerStart {
       closer.add(renewal.start(Workers.SYSTEM));
       var ended = new CompletableFuture<ExitReason>();
       var member = closer.add(repair.start(() -> RunningMember.start(
-          settings.forServer(options.autoRepair()), StoreExposure.reservation(options.insecureClientUrls()),
+          settings.forServer(options.autoRepair()),
+          StoreExposure.reservation(options.insecureClientUrls(), options.protections()),
           (what, cause) -> {
             repair.recordFailure(cause);
             ended.complete(ExitReason.of(what, cause, settings.member().dataDirectory()));

@@ -5,6 +5,7 @@ import dev.keelson.api.etcd.auth.Reservation;
 import dev.keelson.api.etcd.config.Settings;
 import dev.keelson.api.etcd.config.TcpAddress;
 import dev.keelson.api.etcd.config.TlsSettings;
+import dev.keelson.orchestrator.client.join.Protection;
 import dev.keelson.orchestrator.history.HistoryKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +23,11 @@ record StoreExposure(Settings settings) {
    * Returns the keys and operations that, on plain client URLs, only administrators of this machine may use.
    *
    * @param allowInsecure whether the operator has opened these URLs completely
+   * @param protections are read for each write, because the cluster's value is in the store
    */
-  static Reservation reservation(boolean allowInsecure) {
-    return new Reservation(allowInsecure ? List.of() : KUBERNETES_KEYS, new LocalClients(System.getenv()), true);
+  static Reservation reservation(boolean allowInsecure, ProtectionFlags protections) {
+    return new Reservation(allowInsecure ? List.of() : KUBERNETES_KEYS, new LocalClients(System.getenv()), true,
+        () -> protections.has(Protection.STORE_RESERVE));
   }
 
   /** {@code allowInsecure} is {@code --insecure-client-urls}. */

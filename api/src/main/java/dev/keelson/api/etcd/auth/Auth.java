@@ -3,6 +3,7 @@ package dev.keelson.api.etcd.auth;
 import com.nimbusds.jose.JWSAlgorithm;
 import dev.keelson.api.etcd.call.Backend;
 import dev.keelson.api.etcd.config.AuthSettings;
+import dev.keelson.api.etcd.quota.Quota;
 import dev.keelson.base.GoDuration;
 import dev.keelson.base.time.WallTime;
 import io.grpc.ServerServiceDefinition;
@@ -39,15 +40,15 @@ public final class Auth implements AutoCloseable {
 
   /** Throws if a token key cannot be read. */
   public static Auth open(
-      AuthSettings settings, Reservation reservation, Accounts accounts, Backend backend, StaleCalls stale,
-      WallTime time) throws IOException {
+      AuthSettings settings, Reservation reservation, Quota quota, Accounts accounts, Backend backend,
+      StaleCalls stale, WallTime time) throws IOException {
     Tokens tokens = switch (settings.tokens()) {
       case SIMPLE -> new SimpleTokens(settings.tokenIdleMax(), time);
       case JWT -> jwt(settings, time);
     };
     var passwords = new Passwords(settings.bcryptCost());
     var identification = new Authenticator(accounts, tokens, settings.certificateNames());
-    var remoteGuard = new RemoteGuard(reservation, backend.store(), backend.reads());
+    var remoteGuard = new RemoteGuard(reservation, backend.store(), backend.reads(), quota);
     var service = new AuthService(backend, accounts, passwords, tokens);
     return new Auth(passwords, service.define(),
         new AuthInterceptor(accounts, identification, backend.store(), backend.reads(), remoteGuard, stale),

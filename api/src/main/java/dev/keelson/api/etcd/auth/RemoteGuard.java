@@ -3,6 +3,8 @@ package dev.keelson.api.etcd.auth;
 import dev.keelson.api.etcd.answer.EtcdError;
 import dev.keelson.api.etcd.call.Readers;
 import dev.keelson.api.etcd.call.Reads;
+import dev.keelson.api.etcd.quota.Cost;
+import dev.keelson.api.etcd.quota.Quota;
 import dev.keelson.api.proto.etcd.AlarmRequest;
 import dev.keelson.api.proto.etcd.DefragmentRequest;
 import dev.keelson.api.proto.etcd.LeaseGrantRequest;
@@ -10,7 +12,9 @@ import dev.keelson.api.proto.etcd.LeaseKeepAliveRequest;
 import dev.keelson.api.proto.etcd.LeaseLeasesRequest;
 import dev.keelson.api.proto.etcd.LeaseTimeToLiveRequest;
 import dev.keelson.api.proto.etcd.MemberListRequest;
+import dev.keelson.api.proto.etcd.PutRequest;
 import dev.keelson.api.proto.etcd.StatusRequest;
+import dev.keelson.api.proto.etcd.TxnRequest;
 import dev.keelson.serving.grpc.CallContext;
 import dev.keelson.serving.owner.Connection;
 import dev.keelson.serving.owner.OwnerQueries;
@@ -25,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +43,8 @@ public final class RemoteGuard {
       + " own user, on its machine and outside containers, can bypass the permissions of Kubernetes; use sudo there,"
       + " use an https:// client URL, or start the server with --insecure-client-urls";
   static final Status REFUSED = Status.PERMISSION_DENIED.withDescription(REFUSAL);
+  private static final Status RESERVED_SPACE = EtcdError.NO_SPACE.status().augmentDescription("the second half of the"
+      + " quota is reserved for Kubernetes and for root: have the store compacted, or --quota-backend-bytes raised");
 
   private static final Logger LOG = LoggerFactory.getLogger(RemoteGuard.class);
   private static final CompletableFuture<Boolean> YES = CompletableFuture.completedFuture(true);
@@ -52,8 +59,14 @@ public final class RemoteGuard {
   private final List<Bytes> prefixes;
   private final OwnerQueries.Check clients;
   private final KeyRules keys;
+  private final Store store;
+  private final Quota quota;
+  private final BooleanSupplier reservesSpace;
 
-  RemoteGuard(Reservation reservation, Store store, Reads reads) {
+  RemoteGuard(Reservation reservation, Store store, Reads reads, Quota quota) {
+    this.store = store;
+    this.quota = quota;
+    this.reservesSpace = reservation.reservesSpace();
     this.prefixes = reservation.prefixes().stream().map(Bytes::utf8).toList();
     this.clients = reservation.clients();
     this.keys = new KeyRules(store, reads, (_, range) -> !isReserved(range));
@@ -89,6 +102,28 @@ public final class RemoteGuard {
 
   /** Fails unless the client may send the request. */
   CompletableFuture<Void> check(Object request, Attributes connection) {
+    if (!takesReservedSpace(request)) {
+      return checkKeys(request, connection);
+    }
+    return hasFullAccess(connection).thenAccept(full -> {
+      if (!full) {
+        throw RESERVED_SPACE.asRuntimeException(); // without the alarm, which would stop Kubernetes too
+      }
+    });
+  }
+
+  /** The alarm needs this size to exceed the quota. The v2 keys are not part of it, and so need no such check. */
+  private boolean takesReservedSpace(Object request) {
+    long cost = switch (request) {
+      case PutRequest put -> Cost.of(put);
+      case TxnRequest txn -> Cost.of(txn);
+      case LeaseGrantRequest _ -> Cost.LEASE_GRANT;
+      default -> 0;
+    };
+    return cost > 0 && reservesSpace.getAsBoolean() && !quota.isWithin(2 * (store.dataBytes() + cost));
+  }
+
+  private CompletableFuture<Void> checkKeys(Object request, Attributes connection) {
     // A renewal must survive a change of the leader. At worst, it prolongs a lease that has just got a reserved key.
     var open = request instanceof LeaseKeepAliveRequest renewal ? keys.mayWriteLeaseLocally(renewal.getID())
         : keys.permit(request).orElseGet(() -> CompletableFuture.completedFuture(isHarmless(request)));

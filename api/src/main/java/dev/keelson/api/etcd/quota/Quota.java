@@ -24,7 +24,7 @@ public record Quota(long bytesMax) {
     return cost == 0 || (isWithin(space.storedBytes() + cost) && !isDiskShort(space));
   }
 
-  boolean isWithin(long bytes) {
+  public boolean isWithin(long bytes) {
     return bytesMax < 0 || bytes < effectiveBytes();
   }
 

@@ -129,6 +129,11 @@ public final class SharedSettings {
     cluster.forEach(this::set);
   }
 
+  /** Sets one flag to the cluster's value, for a witness, which has no use for the others. */
+  public void inherit(ObjectStore store, String name) {
+    record(store).read().ifPresent(recorded -> set(name, recorded.flags().getOrDefault(name, "")));
+  }
+
   /** Describes the first given value that is not the cluster's, with the remedy. */
   public static Optional<String> conflict(Map<String, String> given, Map<String, String> cluster) {
     return given.keySet().stream().sorted()
