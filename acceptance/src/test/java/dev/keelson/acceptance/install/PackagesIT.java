@@ -189,6 +189,19 @@ final class PackagesIT {
         output);
   }
 
+  @Test
+  void checksums_are_signed_only_with_a_key() {
+    assertEquals("Verified OK\nSHA256SUMS\nkeelson.deb", shell("""
+        mkdir signed && echo content >signed/keelson.deb && script=${DEB%/*}/../../scripts/checksums.sh
+        openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out release.key
+        openssl pkey -in release.key -pubout -out upgrade-key.pem
+        KEELSON_SIGNING_KEY=release.key "$script" signed >/dev/null
+        openssl dgst -sha256 -verify upgrade-key.pem -signature signed/SHA256SUMS.sig signed/SHA256SUMS
+        if KEELSON_SIGNING_KEY=upgrade-key.pem "$script" signed &>/dev/null; then echo "signed with a public key"; fi
+        LC_ALL=C ls signed
+        """));
+  }
+
   /** A missing module would show only when the class that needs it is first used. */
   @Test
   void the_runtime_has_every_module_that_our_classes_use() {

@@ -2,11 +2,13 @@ package dev.keelson.setup.upgrade;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.operations.upgrade.OfferedPackage;
 import dev.keelson.orchestrator.operations.upgrade.Upgrade.Phase;
 import dev.keelson.orchestrator.operations.upgrade.UpgradeRequest;
 import dev.keelson.orchestrator.upgrade.OpenJars;
+import dev.keelson.orchestrator.upgrade.SignedChecksums;
 import dev.keelson.serving.log.Logs;
 import dev.keelson.setup.backup.BackupCommand;
 import dev.keelson.setup.machine.MachineLayout;
@@ -49,7 +51,8 @@ public final class UpgradeCommand implements Callable<Integer> {
   private @Nullable CommandSpec spec;
 
   @Parameters(paramLabel = "PACKAGE", arity = "0..*", description = "A .deb or .tar.gz file for each architecture and"
-      + " kind of installation in the cluster.")
+      + " kind of installation in the cluster. Machines with " + SignedChecksums.KEY_FILE + " need SHA256SUMS and"
+      + " SHA256SUMS.sig beside it.")
   private List<Path> files = new ArrayList<>();
 
   @Option(names = "--dry-run", description = "Run the checks and print the plan, but change nothing.")
@@ -102,12 +105,18 @@ public final class UpgradeCommand implements Callable<Integer> {
     return new Target.Server(installation);
   }
 
-  private Map<OfferedPackage, Path> readPackages() {
+  private Map<OfferedPackage, Path> readPackages() throws IOException {
     var packages = new LinkedHashMap<OfferedPackage, Path>();
     for (var file : files) {
       var read = PackageFile.read(file);
+      var signed = SignedChecksums.beside(file);
+      try {
+        signed.verify(Path.of(SignedChecksums.KEY_FILE), read.content().sha256());
+      } catch (IOException refused) {
+        throw new UserError(file + ": " + Causes.of(refused), refused);
+      }
       packages.put(new OfferedPackage(String.valueOf(file.getFileName()), read.version(), read.arch(), read.kind(),
-          read.content()), file);
+          read.content(), signed), file);
     }
     return packages;
   }

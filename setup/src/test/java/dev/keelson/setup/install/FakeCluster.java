@@ -33,6 +33,7 @@ final class FakeCluster {
   final Map<String, Instant> tokens = new HashMap<>();
   final Map<String, List<String>> nodes = new HashMap<>();
   final Set<String> unclaimed = new HashSet<>();
+  Optional<String> nodeOfToken = Optional.empty();
 
   /** Peer URLs by member id. */
   final Map<String, List<String>> members = new HashMap<>();

@@ -264,7 +264,7 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
 
   @Override
   public Optional<String> nodeOfToken(Verified verified) {
-    return Optional.ofNullable(cluster.nodeOfToken);
+    return cluster.nodeOfToken;
   }
 
   @Override

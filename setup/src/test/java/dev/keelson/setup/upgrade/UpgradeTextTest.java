@@ -13,6 +13,7 @@ import dev.keelson.orchestrator.operations.upgrade.Step;
 import dev.keelson.orchestrator.operations.upgrade.Step.State;
 import dev.keelson.orchestrator.operations.upgrade.Upgrade;
 import dev.keelson.orchestrator.upgrade.PackageKind;
+import dev.keelson.orchestrator.upgrade.SignedChecksums;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,8 @@ final class UpgradeTextTest {
   private static final SharedFile FILE = new SharedFile("a".repeat(64), 1);
 
   private static Upgrade plan(State server, State node) {
-    return new Upgrade("x", "3", List.of(new OfferedPackage("k (1).deb", "3", "amd64", PackageKind.DEB, FILE)),
+    return new Upgrade("x", "3",
+        List.of(new OfferedPackage("k (1).deb", "3", "amd64", PackageKind.DEB, FILE, SignedChecksums.NONE)),
         List.of(new Step(new Machine("a", Role.SERVER, "1"), "2", server, FILE.sha256(), ""),
             new Step(new Machine("b", Role.NODE, ""), "0.1.0", node, "", "a reason")), "", false, Map.of());
   }

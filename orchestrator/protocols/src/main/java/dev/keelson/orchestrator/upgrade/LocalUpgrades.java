@@ -128,6 +128,7 @@ public final class LocalUpgrades implements AutoCloseable {
     if (order.rollback()) {
       return;
     }
+    order.signed().verify(script.keyFile(), order.sha256());
     script.createDirectory();
     try {
       if (!order.file().matches(script.packageFile())) {

@@ -1,5 +1,7 @@
 package dev.keelson.orchestrator.upgrade;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.client.files.SharedFile;
@@ -14,9 +16,14 @@ import dev.keelson.orchestrator.value.RecordJson;
  * @param install false to only fetch and check the package
  */
 public record UpgradeOrder(
-    String id, String version, String sha256, long size, PackageKind kind, boolean rollback, boolean install) {
+    String id, String version, String sha256, long size, PackageKind kind, boolean rollback, boolean install,
+    SignedChecksums signed) {
   /** Where an agent reads its order. */
   public static final String PATH = "/keelson/v1/upgrade-order";
+
+  public UpgradeOrder {
+    signed = requireNonNullElse(signed, SignedChecksums.NONE);
+  }
 
   /** Returns the MiB that a machine lacks for the package, two unpacked copies of it, and the saved version. */
   public static long missingMebibytes(long packageBytes, long freeBytes) {
@@ -37,6 +44,6 @@ public record UpgradeOrder(
   }
 
   public UpgradeOrder toInstall() {
-    return new UpgradeOrder(id, version, sha256, size, kind, rollback, true);
+    return new UpgradeOrder(id, version, sha256, size, kind, rollback, true, signed);
   }
 }

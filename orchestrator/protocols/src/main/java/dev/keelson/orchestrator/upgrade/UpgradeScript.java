@@ -29,6 +29,10 @@ record UpgradeScript(Path home, Path root) {
     return workDirectory().resolve("fetched/package");
   }
 
+  Path keyFile() {
+    return root.resolve(SignedChecksums.KEY_FILE.substring(1));
+  }
+
   void createDirectory() throws IOException {
     Files.createDirectories(packageFile().resolveSibling(""),
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));

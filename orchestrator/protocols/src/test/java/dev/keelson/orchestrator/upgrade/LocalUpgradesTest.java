@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(60)
 final class LocalUpgradesTest {
   private static final UpgradeOrder ORDER = new UpgradeOrder("a", "2.0", Sha256.hex("new"), 3, PackageKind.DEB, false,
-      false);
+      false, SignedChecksums.NONE);
 
   private final Path root;
   private final LocalUpgrades upgrades;
@@ -71,6 +71,27 @@ final class LocalUpgradesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"none, new, is not signed", "stranger, new, does not match", "owner, old, not in the signed",
+      "owner, new, ''"})
+  void a_machine_with_a_key_takes_only_packages_that_it_has_signed(String signer, String listed, String reason)
+      throws Exception {
+    var release = Files.createDirectories(root.resolve("release"));
+    Files.createDirectories(root.resolve("etc/keelson"));
+    Files.writeString(release.resolve("SHA256SUMS"), Sha256.hex(listed) + "  keelson.deb\n");
+    var script = """
+        for key in owner stranger; do openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out $key; done
+        openssl pkey -in owner -pubout -out ../etc/keelson/upgrade-key.pem
+        [ $0 = none ] || openssl dgst -sha256 -sign $0 -out SHA256SUMS.sig SHA256SUMS""";
+    assertEquals(0, new ProcessBuilder("sh", "-ec", script, signer).directory(release.toFile()).start().waitFor());
+    var order = new UpgradeOrder("a", "2.0", Sha256.hex("new"), 3, PackageKind.DEB, false, true,
+        SignedChecksums.beside(release.resolve("keelson.deb")));
+
+    var facts = follow(UpgradeOrder.of(order.toJson()), reason.isEmpty() ? State.DONE : State.FAILED);
+    assertTrue(facts.message().contains(reason), facts.message());
+    assertEquals(reason.isEmpty(), Files.exists(root.resolve("started")));
+  }
+
+  @ParameterizedTest
   @CsvSource(textBlock = """
       0.9, new, 3,                  DEB,     false, older than the installed 1.0
       2.0, new, 3,                  ARCHIVE, false, of the kind deb
@@ -81,7 +102,9 @@ final class LocalUpgradesTest {
       """)
   void a_bad_order_is_refused(
       String version, String content, long size, PackageKind kind, boolean rollback, String reason) {
-    var facts = follow(new UpgradeOrder("a", version, Sha256.hex(content), size, kind, rollback, true), State.FAILED);
+    var facts = follow(
+        new UpgradeOrder("a", version, Sha256.hex(content), size, kind, rollback, true, SignedChecksums.NONE),
+        State.FAILED);
     assertTrue(facts.message().contains(reason), facts.message());
     assertFalse(Files.exists(root.resolve("started")));
   }

@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Approves requests of nodes for client certificates, if the requester has permission. A join token must also follow the
+ * Approves requests of nodes for client certificates, if the requester has permission and a join token follows the
  * {@link JoinRules}. Approves a node's request for its own serving certificate by {@link ServingRules}. Runs on
  * ControlLoop workers.
  */

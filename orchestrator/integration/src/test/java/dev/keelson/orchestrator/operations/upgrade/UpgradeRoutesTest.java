@@ -29,6 +29,7 @@ import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.upgrade.MachineReport;
 import dev.keelson.orchestrator.upgrade.PackageKind;
+import dev.keelson.orchestrator.upgrade.SignedChecksums;
 import dev.keelson.orchestrator.upgrade.UpgradeOrder;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.User;
@@ -47,7 +48,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The routes and the driver on a real API server, with a simulated agent. */
 final class UpgradeRoutesTest {
   private static final OfferedPackage PACKAGE =
-      new OfferedPackage("k.deb", "3", "amd64", PackageKind.DEB, new SharedFile("a".repeat(64), 1));
+      new OfferedPackage("k.deb", "3", "amd64", PackageKind.DEB, new SharedFile("a".repeat(64), 1),
+          SignedChecksums.NONE);
 
   private final ObjectStore store = new MemoryStore(true);
   private final StoredUpgrade stored = new StoredUpgrade(store, -1);

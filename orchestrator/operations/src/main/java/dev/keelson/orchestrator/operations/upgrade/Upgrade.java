@@ -4,6 +4,7 @@ import dev.keelson.orchestrator.operations.status.Report;
 import dev.keelson.orchestrator.operations.status.UpgradeFindings;
 import dev.keelson.orchestrator.operations.upgrade.Step.State;
 import dev.keelson.orchestrator.upgrade.PackageKind;
+import dev.keelson.orchestrator.upgrade.SignedChecksums;
 import dev.keelson.orchestrator.upgrade.UpgradeOrder;
 import java.util.List;
 import java.util.Locale;
@@ -90,10 +91,11 @@ public record Upgrade(String id, String version, List<OfferedPackage> packages, 
         .findFirst().map(step -> {
           boolean install = step.state() == State.INSTALLING;
           if (rollback()) {
-            return new UpgradeOrder(id, version, "", 0, PackageKind.NONE, true, install);
+            return new UpgradeOrder(id, version, "", 0, PackageKind.NONE, true, install, SignedChecksums.NONE);
           }
           var offered = packageOf(step).orElseThrow();
-          return new UpgradeOrder(id, version, step.sha256(), offered.file().size(), offered.kind(), false, install);
+          return new UpgradeOrder(id, version, step.sha256(), offered.file().size(), offered.kind(), false, install,
+              offered.signed());
         });
   }
 

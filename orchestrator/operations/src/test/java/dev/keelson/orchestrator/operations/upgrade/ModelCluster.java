@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.operations.upgrade.Machine.Role;
 import dev.keelson.orchestrator.operations.upgrade.Observation.Presence;
 import dev.keelson.orchestrator.upgrade.MachineReport;
 import dev.keelson.orchestrator.upgrade.PackageKind;
+import dev.keelson.orchestrator.upgrade.SignedChecksums;
 import dev.keelson.orchestrator.upgrade.UpgradeOrder;
 import dev.keelson.orchestrator.value.RecordJson;
 import java.time.Duration;
@@ -47,7 +48,7 @@ final class ModelCluster {
 
   static OfferedPackage deb(String version, String arch, long size) {
     return new OfferedPackage(arch + ".deb", version, arch, PackageKind.DEB,
-        new SharedFile((arch.equals("amd64") ? "a" : "b").repeat(64), size));
+        new SharedFile((arch.equals("amd64") ? "a" : "b").repeat(64), size), SignedChecksums.NONE);
   }
 
   void set(String name, String version, String previous, String order, MachineReport.State state) {
