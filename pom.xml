@@ -58,6 +58,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
+    <!-- The oldest Java that a release may bundle. Earlier updates have published vulnerabilities. -->
+    <bundled-java.minimum>25.0.5</bundled-java.minimum>
     <!-- The compiler runs in Maven's process, and .mvn/jvm.config opens it to Error Prone. -->
     <compiler.checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:DoNotCallSuggester:OFF -Xep:MixedMutabilityReturnType:OFF -XepExcludedPaths:.*/target/generated.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR</compiler.checks>
 
