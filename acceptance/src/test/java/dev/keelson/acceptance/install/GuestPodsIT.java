@@ -70,7 +70,9 @@ final class GuestPodsIT {
       node.keelson("volumes restore sized");
       kubectl.until("saved", "kubectl exec sized -- cat /data/note");
     } finally {
+      // With this claim's backup in the catalog, the restore of the next one would ask for a choice.
       kubectl.succeeds("kubectl delete pods,pvc -l claim");
+      kubectl.succeeds("kubectl -n kube-system delete cm -l keelson.dev/volume-backups");
       kubectl.until("", "kubectl get pv -o name");
       guest.until("", "umount " + VOLUMES + "; rm /disk");
     }
