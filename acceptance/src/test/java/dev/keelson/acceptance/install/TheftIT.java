@@ -188,11 +188,13 @@ final class TheftIT {
             --server=https://10.0.0.1:6443 get nodes --field-selector=metadata.name=m3 --watch
           until grep -qs m3 $holder.out; do systemctl is-active -q $holder; done
         done
+        keep_token joining $(grep -om 1 'join: .*@' loot/a-removed-node.disk | cut -c 7-29); as joining get --raw /api
         keelson backup save --no-volumes /root/before.backup""");
     site.machine(3).succeeds("kill -STOP $(systemctl show -P MainPID keelson-agent)"); // so it misses the deletions
-    assertTrue(server.succeeds("keelson remove m3 --force --timeout=1s").contains("Revoked the credentials"));
+    assertTrue(server.succeeds("keelson remove --lost m3").contains("Revoked the credentials"));
     server.until("", "systemctl is-active a-removed-node account | grep -x active || true");
     assertLockedOut();
+    server.refuses("logged in", "as joining get --raw /api");
     site.machine(3).succeeds("kill -CONT $(systemctl show -P MainPID keelson-agent)");
     site.machine(3).until("", "keelson crictl ps -q");
     site.machine(3).untilContains("was removed", "keelson status || true");

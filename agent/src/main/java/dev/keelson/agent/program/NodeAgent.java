@@ -137,6 +137,7 @@ final class NodeAgent {
   private final Readiness readiness = new Readiness();
   private final AgentMetrics metrics = new AgentMetrics();
   private final CompletableFuture<Throwable> fatalError;
+  private final CompletableFuture<Void> lockedOut = new CompletableFuture<>();
   private final AgentLifecycle lifecycle;
   private final NodeOffline offline;
 
@@ -187,12 +188,7 @@ final class NodeAgent {
     var health = parts.add(RuntimeHealth.open(cri, pressures::get, readiness));
     var devices = new NodeDevices(settings, parts, metrics);
     var fenced = parts.add(NodeFencing.open(settings.name(), lifecycle.flags(), podGroups, client, events));
-    var registration = new StoredRegistration(settings.data(), new RemovedNodes(client),
-        new MachineRouting(List.of())::has, fatalError::completeExceptionally);
-    var info = nodeInfo(machine, runtime);
-    var heartbeats = register(
-        new LiveNode(info, allocatable, machine.ids(), settings.port(), health, events, devices.plugins()::counts),
-        registration, fenced);
+    var heartbeats = register(machine, runtime, allocatable, health, events, devices.plugins(), fenced);
     health.start(heartbeats::reportNow, new DiskProbe(settings.data()));
     var nodes = watchNodes(heartbeats);
     var nodeDns = NodeDns.start(settings, offline.client(cluster), random, readiness, parts);
@@ -223,7 +219,7 @@ final class NodeAgent {
       reports.catchUp();
     }
     NodeSharedImages.start(settings, access.own(), archives, online, parts);
-    watchPods(node, mirrors, network, registration);
+    watchPods(node, mirrors, network);
     var pods = new RuntimePods(node, dependencies, podSettings);
     var maintenance = new NodeMaintenance(settings, dependencies, pods, contents);
     offline.awaitCurrent(() -> maintenance.rotateLogs(LOGS));
@@ -283,14 +279,17 @@ final class NodeAgent {
     return nodes.lister().get(ObjectKey.of(settings.name()));
   }
 
-  private NodeInfo nodeInfo(LinuxMachine machine, VersionResponse runtime) throws IOException {
-    return new NodeInfo(settings.name(), settings.addresses(), settings.external().texts(),
+  private Heartbeats register(LinuxMachine machine, VersionResponse runtime, Map<String, String> allocatable,
+      RuntimeHealth health, EventRecorder events, DevicePlugins plugins, FencedPods fenced) throws IOException {
+    var info = new NodeInfo(settings.name(), settings.addresses(), settings.external().texts(),
         machine.capacity(settings.limits().podsMax()), settings.labels(), settings.taints(), settings.providerId(),
         machine.machine(nameAndVersion(runtime), KUBELET_VERSION));
-  }
-
-  private Heartbeats register(LiveNode node, StoredRegistration registration, FencedPods fenced) {
-    var heartbeats = parts.add(Heartbeats.start(client, node, registration, fenced, ForwardClock.SYSTEM, random));
+    var registration = new StoredRegistration(settings.data(), new RemovedNodes(client),
+        new MachineRouting(List.of())::has, fatalError::completeExceptionally);
+    var _ = registration.whenLockedOut().thenAccept(lockedOut::complete);
+    var heartbeats = parts.add(Heartbeats.start(client,
+        new LiveNode(info, allocatable, machine.ids(), settings.port(), health, events, plugins::counts),
+        registration, fenced, ForwardClock.SYSTEM, random));
     parts.add(fenced.keepLease(heartbeats::renewNow));
     return heartbeats;
   }
@@ -400,8 +399,7 @@ final class NodeAgent {
         .ifPresent(own -> node.leaveNetworks(FormerNetworks.formerAmong(before, own)))); // ends with the informer
   }
 
-  private void watchPods(PodNode node, MirrorPods mirrors, ObjectListener<Pod> network,
-      StoredRegistration registration) {
+  private void watchPods(PodNode node, MirrorPods mirrors, ObjectListener<Pod> network) {
     var pods = parts.add(TypedInformer.start(
         offline.client(client), Pod.TYPE, OfflineStart.podsOf(settings.name()), random,
         StaticPods::removeSourceAnnotation));
@@ -412,7 +410,7 @@ final class NodeAgent {
     });
     pods.listen(network);
     pods.synced().join();
-    var _ = registration.whenLockedOut().thenRun(() -> pods.lister().all().stream()
+    var _ = lockedOut.thenRun(() -> pods.lister().all().stream()
         .filter(pod -> !MirrorPods.isMirror(pod)).forEach(pod -> node.podChanged(Optional.of(pod), Optional.empty())));
   }
 

@@ -259,8 +259,10 @@ public final class ServerCommand implements Callable<Integer> {
     var client = new RestClient(closer.add(new OwnApi(server.transport(User.SERVER), kubeconfig)));
     closer.add(TransferDriver.start(client, member.members()::leads, SystemRandom.seeded()));
     closer.add(SizedClaims.start(client, member.members()::leads));
-    var tickets = new RepositoryTickets(server.client(User.SERVER), SystemTime.CLOCK);
-    server.mount(Repository.GATEWAY_PATH, closer.add(new ResticGateway(tickets)));
+    if (protections.has(Protection.APPEND_ONLY_BACKUPS)) {
+      var tickets = new RepositoryTickets(server.client(User.SERVER), SystemTime.CLOCK);
+      server.mount(Repository.GATEWAY_PATH, closer.add(new ResticGateway(tickets)));
+    }
   }
 
   private static ManifestWatcher watchManifests(Settings settings, RunningMember member, ApiServer server) {

@@ -93,7 +93,8 @@ final class DamagedFilesTest {
         "--listen-client-urls=http://127.0.0.1:0", "--advertise-client-urls=http://127.0.0.1:2379"),
         Map.of(), PeerKeys.in(pki)::flags);
     var options = new ServerStart.Options(
-        command.flags, new SharedSettings(parsed.commandSpec()), Optional.empty(), false, false, false, true);
+        command.flags, new SharedSettings(parsed.commandSpec()),
+        new ProtectionFlags(), Optional.empty(), false, false, false, true);
     try (var closing = new Closer()) {
       var started = new ServerStart(options, request.settings(), pki).openStore(closing);
       var _ = new ApiProgram(command.flags, pki, List.of(), ApiProgram.InProcess.NONE).ensureKeys();

@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.client.join.JoinTokens;
 import dev.keelson.orchestrator.client.join.TokenSecrets;
 import dev.keelson.orchestrator.operations.certs.RotationRoutes;
 import dev.keelson.orchestrator.operations.certs.RotationRoutes.Step;
+import dev.keelson.orchestrator.operations.volume.RepositoryTickets;
 import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.setup.secrets.ClusterSecrets;
 import dev.keelson.setup.status.Servers;
@@ -77,6 +78,7 @@ final class RotateAllCommand implements Callable<Integer> {
   }
 
   private static void replaceTokens(RestClient client) {
+    new RepositoryTickets(client, SystemTime.CLOCK).revokeAll();
     var _ = new TokenSecrets(client).revokeNodeTokens();
     var _ = client.post(JoinTokens.SERVER_TOKEN_PATH, JsonNodeFactory.instance.objectNode().put("rotate", true));
   }

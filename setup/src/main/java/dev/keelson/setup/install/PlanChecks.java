@@ -54,7 +54,7 @@ final class PlanChecks {
   List<Finding> problems() throws IOException {
     var problems = new ArrayList<Finding>();
     for (var rule : List.<Rule>of(this::checkSettings, this::checkRanges, this::checkDirectories, this::checkRegistries,
-        this::checkDropIns,
+        this::checkDropIns, this::checkServerName,
         this::checkEncryption, this::checkNodeName, this::checkSharedSettings, this::checkVirtualAddress)) {
       try {
         rule.run();
@@ -151,18 +151,22 @@ final class PlanChecks {
    * enough that the Node has this machine's address, as after a reset or a killed join.
    */
   private void checkNodeName() throws IOException {
-    if (plan.cluster().isEmpty() || plan.files().nodeCredentials().isPresent()) {
+    if (plan.cluster().isEmpty()) {
       return;
     }
     var joined = plan.cluster().get();
+    boolean isProtected = plan.role() == Role.NODE && protectsNames();
+    boolean replacesCredentials = plan.replacement()
+        .filter(replacement -> replacement.parts().contains(Replacement.Part.NODE_CREDENTIALS)).isPresent();
+    if (plan.files().nodeCredentials().isPresent() && !(isProtected && replacesCredentials)) {
+      return;
+    }
     var name = plan.identity().name();
     var known = cluster.node(joined, name);
     if (known.isEmpty() || cluster.nodeOfToken(joined).equals(Optional.of(name))) {
       return;
     }
     var node = known.get();
-    boolean isProtected =
-        plan.role() == Role.NODE && Protection.NODE_NAMES.isIn(joined.settings().getOrDefault(Protection.FLAG, ""));
     if (isProtected || !(node.unclaimed() || plan.files().nodeUid().equals(Optional.of(node.uid()))
         || node.addresses().contains(plan.identity().address()))) {
       throw new UserError("the cluster already has a node named " + name + " (" + String.join(", ", node.addresses())
@@ -170,6 +174,22 @@ final class PlanChecks {
           + "\" on a server" + (isProtected ? "; to take its place, use a token from \"keelson token --node=" + name
               + "\"" : ""));
     }
+  }
+
+  /** The cluster knows a server's Node by the member's name. */
+  private void checkServerName() {
+    var member = plan.config().server("name");
+    var node = plan.config().agent("node-name");
+    if (plan.action() == Action.SET_UP && plan.role().isServer() && plan.role().isNode() && !plan.files().hasMember()
+        && protectsNames() && !member.equals(node)) {
+      throw new UserError("with the protection node-names, a server and its node need the same name: give only one of"
+          + " --name and --node-name");
+    }
+  }
+
+  private boolean protectsNames() {
+    return Protection.NODE_NAMES.isIn(plan.cluster().map(joined -> joined.settings().get(Protection.FLAG))
+        .or(() -> plan.config().server(Protection.FLAG)).orElse(""));
   }
 
   private void checkSharedSettings() {

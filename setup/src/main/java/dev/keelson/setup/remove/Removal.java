@@ -24,16 +24,23 @@ import java.util.stream.Stream;
  * connected to it.
  */
 public record Removal(Servers servers, InstantSource clock, Consumer<String> progress) {
-  /** Returns whether there was anything left to remove. */
-  boolean remove(String name, Duration timeout, boolean force, VolumeRescue.Choice volumes)
+  /**
+   * Returns whether there was anything left to remove.
+   *
+   * @param lost whether the machine may be in other hands, so that nothing waits for it
+   */
+  boolean remove(String name, Duration timeout, boolean force, boolean lost, VolumeRescue.Choice volumes)
       throws IOException, InterruptedException {
     var view = viewWithQuorum(servers, "");
     servers.addServersOf(view);
     var client = servers.client(view.url());
     var nodes = nodes(client);
     var machine = Machine.find(name, nodes, view.members());
+    if (lost) { // first, or the token on its disk could take the freed name
+      progress.accept("Revoked all node tokens: " + new TokenSecrets(client).revokeNodeTokens());
+    }
     if (machine.node().isEmpty() && machine.member().isEmpty()) {
-      if (!new RemovedNodes(client).hasName(name)) {
+      if (!lost && !new RemovedNodes(client).hasName(name)) {
         throw unknown(name, nodes, view.members());
       }
       lockOut(view, name, "");
@@ -41,7 +48,7 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
       return false;
     }
     machine.checkQuorum(view.members());
-    if (machine.node().isPresent()) {
+    if (machine.node().isPresent() && !lost) {
       new VolumeRescue(new RestClient(servers.transport(view.url())), progress).run(machine.node().get(), volumes);
       new Drain(client, machine.node().get().name(), clock, progress)
           .run(timeout, force, machine.member().filter(member -> !member.responds()).isPresent());
@@ -50,9 +57,6 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
     if (machine.member().isPresent()) {
       progress.accept(name + " has held the cluster's keys, with which it still has full control. If the machine is"
           + " lost or stolen, run \"sudo keelson certs rotate-all\".");
-    } else {
-      progress.accept("If the machine is lost or stolen, its disk may have a join token: run \"sudo keelson token"
-          + " --rotate\".");
     }
     return true;
   }

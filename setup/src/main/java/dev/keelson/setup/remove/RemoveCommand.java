@@ -46,6 +46,11 @@ public final class RemoveCommand implements Callable<Integer> {
           + " is still refused.")
   private boolean force;
 
+  @Option(names = "--lost",
+      description = "The machine is lost or stolen: revoke its credentials and all node tokens at once, and wait for no"
+          + " pod. This also works for a name that has no Node.")
+  private boolean lost;
+
   @Option(names = "--move-volumes", paramLabel = "NODE", arity = "0..1", preprocessor = AttachedOnly.class,
       description = "First move the local volumes to this node, or to any nodes with room (default: ask in a terminal,"
           + " and otherwise leave them).")
@@ -74,12 +79,16 @@ public final class RemoveCommand implements Callable<Integer> {
     if (moveTo != null && leavesVolumes) {
       throw new UserError("volumes are either moved or left: remove --move-volumes or --leave-volumes");
     }
+    if (moveTo != null && lost) {
+      throw new UserError("the volumes of a lost machine cannot be moved: remove --move-volumes, and restore them");
+    }
     var target = kubeconfig != null
         ? Target.Kubeconfigs.of(kubeconfig) : Target.find(MachineLayout.SYSTEM, Optional::empty, System.getenv());
     try (var servers = target.connect("cannot remove machines")) {
       boolean found = new Removal(servers, SystemTime.CLOCK, System.out::println)
-          .remove(name, timeout, force, this::volumeTarget);
-      System.out.println(name + (found ? " is no longer part of the cluster." : " was already removed.")
+          .remove(name, timeout, force, lost, this::volumeTarget);
+      var absent = lost ? " was not part of the cluster; check its name." : " was already removed.";
+      System.out.println(name + (found ? " is no longer part of the cluster." : absent)
           + " If the machine still exists, run \"sudo keelson reset\" on it; it can then join again.");
     }
     return 0;

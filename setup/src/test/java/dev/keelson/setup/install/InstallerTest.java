@@ -98,7 +98,12 @@ final class InstallerTest {
           failover: fast
           rebalance: true
           list-removed-versions: false
-          protections: [append-only-backups, lock-out, node-names, device-pools, store-reserve]
+          protections:
+            - append-only-backups
+            - lock-out
+            - node-names
+            - device-pools
+            - store-reserve
         agent:
           data-dir: ROOT/var/lib/keelson-agent
           join: TOKEN@https://10.0.0.2:6443

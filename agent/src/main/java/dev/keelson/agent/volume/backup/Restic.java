@@ -164,8 +164,10 @@ final class Restic {
     if (!attempt.isEmpty()) {
       arguments.add(tag(attempt));
     }
-    var exit = writeWhenUnlocked(List.of(new Bind(data, DATA, false)), arguments, directory(),
-        line -> report(line, percent, summaries::add));
+    var binds = List.of(new Bind(data, DATA, false));
+    Consumer<String> output = line -> report(line, percent, summaries::add);
+    var exit = live ? writeWhenUnlocked(binds, arguments, directory(), output) // no pods are paused meanwhile
+        : write(binds, arguments, directory(), output);
     if (summaries.isEmpty() || !(exit.code() == 0 || (live && exit.code() == ResticErrors.INCOMPLETE))) {
       throw ResticErrors.explain(exit, location);
     }

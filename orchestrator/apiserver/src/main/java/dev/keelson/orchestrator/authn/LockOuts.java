@@ -84,7 +84,7 @@ public final class LockOuts {
   private boolean refusesCertificate(String node, String uid) {
     var current = index;
     var entry = current.byName().get(node);
-    return current.enforced() && entry != null && !entry.successorUid().equals(uid);
+    return current.enforced() && entry != null && !entry.admits(uid);
   }
 
   private void remember(Connection connection) {

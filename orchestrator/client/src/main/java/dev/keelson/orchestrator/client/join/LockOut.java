@@ -4,15 +4,17 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
+import java.util.HexFormat;
 
 /**
  * Says that the credentials of a removed node are refused. Its certificates cannot be listed, and clocks cannot date
- * them. Instead, certificates that are issued later for its name get a random UID, and all others are refused.
+ * them. Instead, certificates that are issued later for its name get a UID that names the removal, and those without it
+ * are refused.
  *
  * @param nodeUid the UID of its Node, to which its tokens are bound; empty if that had been deleted before
  * @param millis the time of the removal, and later than that of any earlier removal of this name
  */
-public record LockOut(String node, String nodeUid, String successorUid, long millis) {
+public record LockOut(String node, String nodeUid, long millis) {
   /** POST with {@code node} and {@code nodeUid} locks a node out. It does not exist without the protection. */
   public static final String PATH = "/keelson/v1/lock-outs";
 
@@ -21,6 +23,16 @@ public record LockOut(String node, String nodeUid, String successorUid, long mil
 
   private static final String MESSAGE = "Unauthorized: this machine was removed from its cluster with \"keelson"
       + " remove\"; run \"keelson reset\" on it, after which it can join again";
+
+  /** The UID for certificates that are issued after this removal. */
+  public String successorUid() {
+    return HexFormat.of().toHexDigits(millis);
+  }
+
+  /** Whether a certificate with this UID is from after the removal. A restored list may lack later removals. */
+  public boolean admits(String uid) {
+    return uid.length() == successorUid().length() && uid.compareTo(successorUid()) >= 0;
+  }
 
   /** Locks a node out, and returns false if the cluster does not have that protection. */
   public static boolean request(RestClient client, String node, String nodeUid) {

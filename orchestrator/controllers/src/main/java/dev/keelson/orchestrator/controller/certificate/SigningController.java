@@ -74,7 +74,7 @@ public final class SigningController implements Controller {
     } else {
       var ca = caSupplier.get();
       var uid = Optional.of(object.annotation(LockOut.ANNOTATION))
-          .filter(text -> signer == Signer.KUBE_APISERVER_CLIENT_KUBELET && text.matches("[0-9a-f]{32}")).orElse("");
+          .filter(text -> signer == Signer.KUBE_APISERVER_CLIENT_KUBELET && text.matches("[0-9a-f]{16}")).orElse("");
       var certificate = Signer.sign(issuer, ca, request.parsed(), request.usages(), lifetime(object), uid);
       var pem = Certificates.pem(ca.chainOf(certificate));
       status.setCertificate(pem.getBytes(StandardCharsets.US_ASCII));

@@ -2,10 +2,10 @@ package dev.keelson.orchestrator.operations.join;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.orchestrator.authn.LockOuts;
+import dev.keelson.orchestrator.client.join.LockOut;
 import dev.keelson.orchestrator.operations.shared.StoredRecord;
 import dev.keelson.orchestrator.storage.MemoryStore;
 import dev.keelson.orchestrator.storage.ObjectStore;
@@ -46,7 +46,9 @@ final class StoredLockOutsTest {
     on(store, directory, list, NOW).add("a", "first");
     var successor = list.successorUid(USER).orElseThrow();
     on(store, directory, list, NOW.minusSeconds(86_400)).add("a", "second");
-    assertNotEquals(successor, list.successorUid(USER).orElseThrow());
+    var latest = record(store).read().orElseThrow().entries().getFirst();
+    assertFalse(latest.admits(successor) || latest.admits(""));
+    assertTrue(new LockOut("a", "first", NOW.toEpochMilli()).admits(latest.successorUid()), "as after a restore");
     assertEquals(list.successorUid(USER), load(store).successorUid(USER));
     assertEquals(Optional.empty(), list.successorUid("system:node:b"));
   }

@@ -44,7 +44,7 @@ public final class StoredLockOuts {
   record Recorded(String cluster, List<LockOut> entries) {
     /** Keeps the latest entry of each name. */
     Recorded with(List<LockOut> more) {
-      var order = Comparator.comparingLong(LockOut::millis).thenComparing(LockOut::successorUid).reversed();
+      var order = Comparator.comparingLong(LockOut::millis).thenComparing(LockOut::node).reversed();
       var names = new HashSet<String>();
       return new Recorded(cluster, Stream.concat(entries.stream(), more.stream()).sorted(order)
           .filter(each -> names.add(each.node())).limit(ENTRIES_MAX).toList());
@@ -95,7 +95,7 @@ public final class StoredLockOuts {
       var former = current.entries().stream().filter(each -> each.node().equals(node)).findFirst();
       var uid = nodeUid.isEmpty() ? former.map(LockOut::nodeUid).orElse("") : nodeUid;
       long millis = Math.max(clock.millis(), former.map(each -> each.millis() + 1).orElse(0L));
-      return current.with(List.of(new LockOut(node, uid, JoinSession.randomHex(random), millis)));
+      return current.with(List.of(new LockOut(node, uid, millis)));
     });
   }
 

@@ -62,15 +62,13 @@ public record Catalog(ApiClient client) {
 
   /** The password of a volume's repository, which reveals nothing about other volumes. Creates the key if needed. */
   public String password(String volume) {
-    return password(masterKey(), volume);
+    return password(Conflicts.retry(() -> client.find(Secret.TYPE, SECRET).orElseGet(this::createKey)), volume);
   }
 
   /** Derives a volume's password from the given Secret, such as the one in a backup. */
   public static String password(Secret secret, String volume) {
-    return password(masterKey(secret), volume);
-  }
-
-  private static String password(byte[] key, String volume) {
+    var key = secret.data().find(KEY).filter(bytes -> bytes.length > 0)
+        .orElseThrow(() -> new UserError("Secret " + SECRET + " has no key; restore it from a backup"));
     try {
       var mac = Mac.getInstance(HMAC);
       mac.init(new SecretKeySpec(key, HMAC));
@@ -78,16 +76,6 @@ public record Catalog(ApiClient client) {
     } catch (GeneralSecurityException impossible) {
       throw new IllegalStateException("this Java lacks " + HMAC, impossible);
     }
-  }
-
-  /** Returns the key from which passwords and tickets are derived. Creates it if needed. */
-  byte[] masterKey() {
-    return masterKey(Conflicts.retry(() -> client.find(Secret.TYPE, SECRET).orElseGet(this::createKey)));
-  }
-
-  static byte[] masterKey(Secret secret) {
-    return secret.data().find(KEY).filter(bytes -> bytes.length > 0)
-        .orElseThrow(() -> new UserError("Secret " + SECRET + " has no key; restore it from a backup"));
   }
 
   private Secret createKey() {

@@ -3,7 +3,9 @@ package dev.keelson.orchestrator.operations.volume;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.keelson.base.Sha256;
+import dev.keelson.base.UserError;
 import dev.keelson.orchestrator.client.ApiClient;
+import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.pki.SealedBox;
 import dev.keelson.orchestrator.types.core.v1.ConfigMap;
@@ -29,6 +31,8 @@ public record RepositoryTickets(ApiClient client, InstantSource clock) {
   private static final Duration LIFETIME = Duration.ofDays(3);
   private static final String PURPOSE = "keelson repository ticket v1";
   private static final String NAMESPACE = "kube-system";
+  private static final ObjectKey SECRET = new ObjectKey(NAMESPACE, "keelson-repository-tickets");
+  private static final String KEY = "key";
   private static final String CA = "ca.crt";
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -53,18 +57,36 @@ public record RepositoryTickets(ApiClient client, InstantSource clock) {
     var grant = new Grant(job.repository(), job.items().stream().map(JobItem::repositoryName).toList(),
         job.kind() == Job.Kind.BACKUP, node.name(), node.uid(), clock.instant().plus(LIFETIME).getEpochSecond());
     var json = RecordJson.write(grant.withCa(storeCa(job.repository().caPem()))).toString().getBytes(UTF_8);
-    var ticket = new SealedBox(new Catalog(client).masterKey(), PURPOSE).seal(json, RANDOM);
+    var secret = Conflicts.retry(() -> client.find(Secret.TYPE, SECRET).orElseGet(this::createKey));
+    var ticket = box(secret).seal(json, RANDOM);
     return new Job(job.id(), job.kind(), job.transfer(), job.items(),
         new Repository(job.repository().base(), "", "", Map.of(), "", ticket), job.peer());
   }
 
   /** Empty if the ticket is forged or has expired, or if its node was deleted. */
   public Optional<Grant> open(String ticket) {
-    return client.find(Secret.TYPE, Catalog.SECRET)
-        .flatMap(secret -> new SealedBox(Catalog.masterKey(secret), PURPOSE).open(ticket))
+    return client.find(Secret.TYPE, SECRET).flatMap(secret -> box(secret).open(ticket))
         .map(json -> RecordJson.parse(new String(json, UTF_8), Grant.class))
         .filter(grant -> clock.instant().getEpochSecond() < grant.expires() && isRegistered(grant))
         .flatMap(grant -> loadCa(grant.repository().caPem()).map(grant::withCa));
+  }
+
+  /** Invalidates all tickets. The next one gets a new key. */
+  public void revokeAll() {
+    client.deleteIfExists(Secret.TYPE, SECRET, Deletion.defaults());
+  }
+
+  private Secret createKey() {
+    var key = new byte[32];
+    RANDOM.nextBytes(key);
+    var secret = Secret.empty().setData(Map.of(KEY, key));
+    secret.editMetadata().setName(SECRET.name());
+    return client.create(Secret.TYPE, NAMESPACE, secret);
+  }
+
+  private static SealedBox box(Secret secret) {
+    return new SealedBox(secret.data().find(KEY).filter(key -> key.length > 0)
+        .orElseThrow(() -> new UserError("Secret " + SECRET + " has no key; delete it")), PURPOSE);
   }
 
   private boolean isRegistered(Grant grant) {

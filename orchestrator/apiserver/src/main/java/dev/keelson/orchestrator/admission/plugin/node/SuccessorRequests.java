@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Marks a request for a node's client certificate if an earlier node of that name is locked out. Only a request from
- * after the removal can have the mark, because its value is random.
+ * Marks a request for a node's client certificate if an earlier node of that name is locked out. The client's own mark
+ * is removed, so only a request from after the removal has it.
  *
  * @param successorUid returns the UID that a user's new certificates need
  */
@@ -23,8 +23,12 @@ public record SuccessorRequests(Function<String, Optional<String>> successorUid)
     }
     var request = review.object(CertificateSigningRequest.TYPE).orElseThrow();
     if (Signer.of(request.spec().signerName()).equals(Optional.of(Signer.KUBE_APISERVER_CLIENT_KUBELET))) {
-      user(request).flatMap(successorUid)
-          .ifPresent(uid -> request.editMetadata().editAnnotations().put(LockOut.ANNOTATION, uid));
+      var uid = user(request).flatMap(successorUid);
+      if (uid.isPresent()) {
+        request.editMetadata().editAnnotations().put(LockOut.ANNOTATION, uid.get());
+      } else if (request.metadata().annotations().containsKey(LockOut.ANNOTATION)) {
+        request.editMetadata().editAnnotations().remove(LockOut.ANNOTATION);
+      }
     }
   }
 

@@ -1,8 +1,8 @@
 /**
  * Serves the volumes' repositories in S3 to nodes, which then need no credentials that could delete them.
  *
- * <p>Start at {@link dev.keelson.orchestrator.operations.backup.gateway.ResticGateway}. Each request has a thread of its
- * own.
+ * <p>Start at {@link dev.keelson.orchestrator.operations.backup.gateway.ResticGateway}. Each request has a thread of
+ * its own.
  *
  * <p>Must not know: the repositories' passwords, and which snapshots are kept.
  */

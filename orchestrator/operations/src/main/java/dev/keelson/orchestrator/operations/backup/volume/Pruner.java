@@ -21,7 +21,7 @@ public record Pruner(RestClient client, VolumeSettings settings, VolumeBackups.S
     Consumer<String> progress) {
   /** See {@link VolumeBackups#prune}. */
   public int run(VolumeBackups.CheckResult checked) throws IOException, InterruptedException {
-    var holders = SnapshotNodes.list(client);
+    var holders = SnapshotNodes.maintaining(client, settings.base());
     var repository = settings.s3().repository(settings.base());
     int deleted = 0;
     for (var each : checked.sound()) {
