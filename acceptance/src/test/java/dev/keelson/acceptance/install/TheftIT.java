@@ -151,8 +151,8 @@ final class TheftIT {
     assertEquals("", node.succeeds("grep -ao 'AWS_[A-Z_]*\\|not-a-secret' spied || true"));
     assertEquals("1\n", thief.succeeds("restic list snapshots | wc -l"));
     assertEquals("403 403 403 403 403 403 400 400 403 400 401 200 ", thief.succeeds("""
-        for type in snapshots index keys; do ask DELETE $url$type/$(restic list $type | head -n 1); done
-        pack=$(restic list packs | head -n 1); ask DELETE ${url}data/$pack
+        for type in snapshots index keys; do ask DELETE $url$type/$(restic list $type | sed -n 1p); done
+        pack=$(restic list packs | sed -n 1p); ask DELETE ${url}data/$pack
         ask DELETE ${url}config; ask POST ${url}config -d new
         ask POST ${url}data/$pack -d new; ask GET $url../%s/config
         ask GET ${url%%/*/}/%1$s/config; ask DELETE $url../../
@@ -164,7 +164,9 @@ final class TheftIT {
     assertEquals("1\n", thief.succeeds("restic list snapshots | wc -l"));
 
     // Only a server can repair the repository, so the backup after the next one succeeds.
-    var pack = thief.succeeds("restic list packs | head -n 1").strip();
+    var pack = thief.succeeds("""
+        curl -sf --cacert ca.pem ${url}data/ | tr '}' '\\n' | sort -t : -k 3n | tail -n 1 | grep -o '[0-9a-f]\\{64\\}'
+        """).strip(); // the largest
     server.succeeds("curl -sf --aws-sigv4 aws:amz:us-east-1:s3 -u keelson:not-a-secret -H x-amz-content-sha256:"
         + "UNSIGNED-PAYLOAD -X DELETE %s/backups/a/volumes/%s/data/%s/%s"
             .formatted(s3.endpoint(), cluster.volume("mine"), pack.substring(0, 2), pack));
