@@ -41,7 +41,9 @@ record Variables(Pod pod, Container container, Addresses addresses, ReferencedOb
     }
     if (from.hasResourceFieldRef()) {
       var reference = from.resourceFieldRef();
-      var named = Containers.find(pod.spec(), reference.containerName()).orElse(container);
+      var name = reference.containerName();
+      var named = name.isEmpty() ? container : Containers.find(pod.spec(), name)
+          .orElseThrow(() -> new ConfigFailure("container " + name + " not found"));
       return Optional.of(ResourceFields.value(pod, named, reference, allocatable));
     }
     if (from.hasFileKeyRef()) {

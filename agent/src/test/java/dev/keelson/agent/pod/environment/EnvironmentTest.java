@@ -140,6 +140,14 @@ final class EnvironmentTest {
   }
 
   @Test
+  void a_resource_of_an_unknown_container_is_an_error() throws ConfigFailure, InterruptedException {
+    var source = "{'resourceFieldRef': {'resource': 'limits.cpu', 'containerName': '%s'}}";
+    assertEquals("2", value(source.formatted("c")));
+    assertEquals("container typo not found",
+        assertThrows(ConfigFailure.class, () -> value(source.formatted("typo"))).text());
+  }
+
+  @Test
   void a_value_comes_from_a_config_map_or_a_secret() throws ConfigFailure, InterruptedException {
     assertEquals("blue", value("{'configMapKeyRef': {'name': 'm', 'key': 'colour'}}"));
     assertEquals("open", value("{'secretKeyRef': {'name': 's', 'key': 'word'}}"));
