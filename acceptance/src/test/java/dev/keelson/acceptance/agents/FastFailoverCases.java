@@ -64,13 +64,31 @@ abstract class FastFailoverCases {
       faults.killAgent(3);
       nodes.until("NodeStatusUnknown", readyReason("node2"));
       nodes.until("NodeStatusUnknown", readyReason("node3"));
+      nodes.until("", endpoints("isolated"));
+      startClient(3, "isolated");
     } finally {
       nodes.succeeds("./dev node 3 nft delete table inet no_api");
     }
     faults.thawAgent(2);
     nodes.until("node2", endpoints("stalled"));
     nodes.until("node3", endpoints("isolated"));
+    assertEquals("served\n", stopClient(3), "the node's own requests, while it corrected the status of its pod");
     assertEquals(before, nodes.succeeds(PODS + " && " + LOSSES));
+  }
+
+  /** Requests the Service from a node, again and again. It ends by itself after five minutes. */
+  private void startClient(int node, String service) {
+    nodes.succeeds("""
+        address=$(kubectl get service %2$s -o jsonpath='{.spec.clusterIP}')
+        ./dev node %1$d sh -c "touch /run/client.on; setsid -f timeout 300 sh -c 'while [ -e /run/client.on ]; do
+          curl -sS -m 20 -o /dev/null $address && echo served; sleep 0.02; done' >/run/client.log 2>&1 </dev/null\""""
+        .formatted(node, service));
+    nodes.untilContains("served", "./dev node " + node + " cat /run/client.log");
+  }
+
+  /** Returns the different results of the requests. */
+  private String stopClient(int node) {
+    return nodes.succeeds("./dev node " + node + " sh -c 'rm /run/client.on; sort -u /run/client.log'");
   }
 
   @Test
@@ -105,7 +123,7 @@ abstract class FastFailoverCases {
             spec:
               terminationGracePeriodSeconds: 1
               tolerations: [%3$s]
-              containers: [{name: c, image: busybox, imagePullPolicy: IfNotPresent, command: [sleep, "3600"]}]
+              containers: [{name: c, image: busybox, imagePullPolicy: IfNotPresent, command: [httpd, -f]}]
               affinity:
                 nodeAffinity:
                   preferredDuringSchedulingIgnoredDuringExecution:

@@ -196,7 +196,7 @@ final class NodeAgent {
     dependencies.volumes().reportTo(events, readiness.part("volume setup"));
     var podSettings = runtimeSettings(machine, runtime.getRuntimeName());
     var reports = startStatusWriter();
-    var mirrors = parts.add(MirrorPods.start(client, () -> ownNode(nodes), reports::offer, ForwardClock.SYSTEM));
+    var mirrors = startMirrors(nodes, reports);
     var staticPods = parts.add(new StaticPods(settings.manifests(), settings.name(), mirrors, ForwardClock.SYSTEM));
     lifecycle.notifyReady();
     archives.awaitImported();
@@ -214,7 +214,7 @@ final class NodeAgent {
     // The remaining steps need the API or the saved state. Static pods start first, as one may serve the API.
     boolean online = awaitCluster(heartbeats, reports, dependencies, events, nodes);
     var network = new NodeNetworking(settings, offline.client(cluster), random, events, readiness, fatalError::complete,
-        offline.current()).open(networkSettings(), nodes, nodeDns, selfTest, parts, metrics);
+        offline.current()).open(networkSettings(), nodes, nodeDns, selfTest, offline.disputed(), parts, metrics);
     if (online) {
       reports.catchUp();
     }
@@ -269,6 +269,11 @@ final class NodeAgent {
   private StatusWriter startStatusWriter() throws IOException {
     return parts.add(StatusWriter.start(client, REPORTS_IN_FLIGHT, ForwardClock.SYSTEM, settings.data()
         .resolve("reports")));
+  }
+
+  private MirrorPods startMirrors(TypedInformer<Node> nodes, StatusWriter reports) {
+    return parts.add(
+        MirrorPods.start(client, () -> ownNode(nodes), offline.readiness(reports::offer), ForwardClock.SYSTEM));
   }
 
   private Optional<Path> containerdData() {

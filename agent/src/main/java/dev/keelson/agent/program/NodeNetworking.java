@@ -11,11 +11,13 @@ import dev.keelson.agent.network.podnetwork.NetworkSettings;
 import dev.keelson.agent.network.podnetwork.PodNetwork;
 import dev.keelson.agent.network.policy.NetworkPolicies;
 import dev.keelson.agent.network.policy.PolicySettings;
+import dev.keelson.agent.network.proxy.DisputedPods;
 import dev.keelson.agent.network.proxy.ProxyListeners;
 import dev.keelson.agent.network.proxy.ProxySettings;
 import dev.keelson.agent.network.proxy.ServiceProxy;
 import dev.keelson.agent.network.proxy.plan.ClusterAddresses;
 import dev.keelson.agent.node.readiness.Readiness;
+import dev.keelson.agent.pod.lifecycle.Report;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.informer.ObjectListener;
@@ -28,6 +30,7 @@ import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -61,7 +64,7 @@ final class NodeNetworking {
 
   /** Returns the listener for the pods of this node. */
   ObjectListener<Pod> open(NetworkSettings podNetwork, TypedInformer<Node> nodes, NodeDns dns, NodeSelfTest selfTest,
-      Closer parts, AgentMetrics metrics) throws IOException {
+      DisputedPods disputed, Closer parts, AgentMetrics metrics) throws IOException {
     boolean cniConfigured = PodNetwork.isConfigured(CNI_CONFIG_DIR);
     var policies = parts.add(NetworkPolicies.start(new PolicySettings(settings.name(), Tools.HOST), client, nodes,
         ForwardClock.SYSTEM, random, reporter("network policy enforcement")));
@@ -76,7 +79,7 @@ final class NodeNetworking {
       }
     });
     var proxy = parts.add(ServiceProxy.start(new ProxySettings(settings.name(), cluster.proxyMode(), cluster.chains(),
-        settings.port(), dns.address(), Tools.HOST), services, nodes, ForwardClock.SYSTEM,
+        settings.port(), dns.address(), Tools.HOST, disputed), services, nodes, ForwardClock.SYSTEM,
         reporter("service proxy")));
     // Other nodes may have taken over the addresses that the saved state assigns to this one.
     var balancer = parts.add(BalancerAddresses.start(
@@ -96,8 +99,20 @@ final class NodeNetworking {
     CompletableFuture.anyOf(liveSync, network.ready()).join();
     return (before, after) -> {
       network.podChanged(before, after);
+      trackMarks(disputed, before, after);
       after.filter(_ -> before.isEmpty()).ifPresent(proxy::checkHostPorts);
     };
+  }
+
+  private static void trackMarks(DisputedPods disputed, Optional<Pod> before, Optional<Pod> after) {
+    before.map(Pod::uid).filter(uid -> !uid.equals(after.map(Pod::uid).orElse(""))).ifPresent(disputed::forget);
+    after.filter(pod -> !pod.status().isTrue("Ready")).ifPresent(pod -> {
+      if (Report.isMarkedUnready(pod)) {
+        disputed.marked(pod.uid());
+      } else {
+        disputed.settled(pod.uid());
+      }
+    });
   }
 
   private Consumer<Verdicts> peerListener(ServiceProxy proxy, BalancerAddresses balancer, TypedInformer<Node> nodes) {

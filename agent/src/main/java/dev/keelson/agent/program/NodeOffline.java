@@ -1,5 +1,6 @@
 package dev.keelson.agent.program;
 
+import dev.keelson.agent.network.proxy.DisputedPods;
 import dev.keelson.agent.node.Heartbeats;
 import dev.keelson.agent.node.NodeEvents;
 import dev.keelson.agent.node.StoredRegistration;
@@ -47,6 +48,7 @@ final class NodeOffline {
   private final Closer parts;
   private final OfflineStart start;
   private final LostPods lostPods;
+  private final DisputedPods disputed = new DisputedPods();
   private final CompletableFuture<Void> timeout = new CompletableFuture<>();
 
   NodeOffline(AgentSettings settings, boolean enabled, ApiClient client, SecureRandom random, Closer parts) {
@@ -72,7 +74,16 @@ final class NodeOffline {
   }
 
   BiConsumer<ObjectKey, Report> reports(BiConsumer<ObjectKey, Report> next) {
-    return next.andThen(start::reported);
+    return readiness(next.andThen(start::reported));
+  }
+
+  /** Also for the reports of mirror pods, because endpoints have their UIDs and not those of the static pods. */
+  BiConsumer<ObjectKey, Report> readiness(BiConsumer<ObjectKey, Report> next) {
+    return next.andThen((_, report) -> disputed.reported(report.uid(), report.status()));
+  }
+
+  DisputedPods disputed() {
+    return disputed;
   }
 
   /** Returns true when the node has registered, or false when it runs from its saved state instead. */
@@ -84,7 +95,11 @@ final class NodeOffline {
         .filter(uid -> inventory.sandbox(uid).isPresent()).collect(Collectors.toSet()), timeout);
     if (summary.isEmpty()) {
       awaitRegistered(heartbeats);
-      lostPods.markUnready(pod -> !MirrorPods.isMirror(pod) && inventory.sandbox(pod.uid()).isEmpty());
+      lostPods.markUnready(pod -> !MirrorPods.isMirror(pod) && inventory.sandbox(pod.uid()).isEmpty()).stream()
+          .filter(pod -> Report.isMarkedUnready(pod) && inventory.sandbox(pod.uid()).isPresent())
+          .forEach(disputed::inherited);
+      reports.inherited().values().stream().filter(unsent -> inventory.sandbox(unsent.uid()).isPresent())
+          .forEach(unsent -> disputed.reported(unsent.uid(), unsent.status())); // newer than the API's status
       return true;
     }
     LOG.info("No API server is reachable; {}", summary.get());

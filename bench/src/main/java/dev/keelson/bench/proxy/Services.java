@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.network.proxy.PlanChange;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
+import dev.keelson.agent.network.proxy.plan.Observations;
 import dev.keelson.agent.network.proxy.plan.Planner;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
 import dev.keelson.orchestrator.client.ApiClient;
@@ -19,7 +20,6 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
@@ -46,7 +46,8 @@ final class Services {
   }
 
   private List<PortPlan> plan(int service, ObjectNode slice) {
-    return Planner.plan(Service.of(services.get(service)), List.of(EndpointSlice.of(slice)), LOCATION, Set.of());
+    return Planner.plan(
+        Service.of(services.get(service)), List.of(EndpointSlice.of(slice)), LOCATION, Observations.NONE);
   }
 
   static String clusterIp(int service) {

@@ -1,9 +1,9 @@
 package dev.keelson.agent.network.proxy;
 
-import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.firewall.RuleReporter;
 import dev.keelson.agent.network.proxy.plan.ClusterAddresses;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
+import dev.keelson.agent.network.proxy.plan.Observations;
 import dev.keelson.agent.network.proxy.plan.Planner;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
 import dev.keelson.agent.network.service.ServiceCache;
@@ -39,7 +39,7 @@ final class ServicePlans {
   private final ClusterAddresses addresses;
   private final RuleReporter reporter;
   private Optional<NodeLocation> plannedFor = Optional.empty();
-  private Set<Network> unreachable = Set.of();
+  private Observations observed = Observations.NONE;
   private boolean written;
 
   /** The plans of a service with all addresses that it claims, or the reason why it has none. */
@@ -56,9 +56,11 @@ final class ServicePlans {
     due.add(service);
   }
 
-  void avoid(Set<Network> podNetworks) {
-    unreachable = podNetworks;
-    due.addAll(plans.keySet());
+  void observe(Observations now) {
+    if (!now.equals(observed)) {
+      observed = now;
+      due.addAll(plans.keySet());
+    }
   }
 
   /** Returns all changes since {@link #markWritten()}. The result is valid until the next call of either method. */
@@ -88,7 +90,7 @@ final class ServicePlans {
   private Draft plan(ObjectKey key, NodeLocation nodeLocation) {
     var service = service(key);
     try {
-      var planned = Planner.plan(service, services.slices(key), nodeLocation, unreachable);
+      var planned = Planner.plan(service, services.slices(key), nodeLocation, observed);
       return new Draft(service, planned, Optional.empty());
     } catch (RuntimeException failed) {
       return new Draft(service, List.of(), Optional.of(String.valueOf(failed.getMessage())));

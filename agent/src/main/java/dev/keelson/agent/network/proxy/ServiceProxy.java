@@ -12,6 +12,7 @@ import dev.keelson.agent.network.firewall.RuleSync;
 import dev.keelson.agent.network.proxy.plan.ClusterAddresses;
 import dev.keelson.agent.network.proxy.plan.NodeAddresses;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
+import dev.keelson.agent.network.proxy.plan.Observations;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
 import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
@@ -117,6 +118,7 @@ public final class ServiceProxy implements AutoCloseable {
         proxy.ruleSync.requestSync();
       }
     }));
+    settings.disputed().onChange(proxy.ruleSync::requestSync);
     proxy.ruleSync.begin(CompletableFuture.allOf(services.synced(), nodes.synced()));
     return proxy;
   }
@@ -172,9 +174,8 @@ public final class ServiceProxy implements AutoCloseable {
         switchTo(on);
       }
       var avoided = unreachable;
-      if (unreachablePods.update(avoided)) {
-        plans.avoid(avoided);
-      }
+      unreachablePods.update(avoided);
+      plans.observe(new Observations(avoided, settings.disputed().addresses()));
       var change = plans.recompute(here.get());
       finish(on ? write(change) : change, on);
     }

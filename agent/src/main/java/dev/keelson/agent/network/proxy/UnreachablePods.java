@@ -36,15 +36,13 @@ final class UnreachablePods {
     this.clock = clock;
   }
 
-  /** Sets the unreachable networks, and returns whether they have changed. */
-  boolean update(Set<Network> unreachable) {
+  /** Sets the unreachable networks. */
+  void update(Set<Network> unreachable) {
     var time = clock.instant();
     Stream.concat(current.stream(), unreachable.stream()).forEach(network -> lastUnreachable.put(network, time));
     lastUnreachable.values().removeIf(last -> last.plus(RETENTION).isBefore(time));
     grown |= !current.containsAll(unreachable);
-    boolean changed = !current.equals(unreachable);
     current = unreachable;
-    return changed;
   }
 
   /** Call this after the rules of the change have been written, so that clients reconnect to other endpoints. */

@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodCondition;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,13 +22,19 @@ import org.slf4j.LoggerFactory;
 public record LostPods(ApiClient client, String node, InstantSource clock) {
   private static final Logger LOG = LoggerFactory.getLogger(LostPods.class);
 
-  /** Sets no reason, like the node controller; see {@link Report#isMarkedUnready}. A failure is only logged. */
-  public void markUnready(Predicate<Pod> isLost) {
+  /**
+   * Sets no reason, like the node controller; see {@link Report#isMarkedUnready}. A failure is only logged.
+   *
+   * @return the node's pods as they were before; none after a failure
+   */
+  public List<Pod> markUnready(Predicate<Pod> isLost) {
     try {
-      client.list(Pod.TYPE, Selection.ofFields("spec.nodeName=" + node)).stream()
-          .filter(pod -> pod.status().isTrue("Ready") && isLost.test(pod)).forEach(this::mark);
+      var pods = client.list(Pod.TYPE, Selection.ofFields("spec.nodeName=" + node));
+      pods.stream().filter(pod -> pod.status().isTrue("Ready") && isLost.test(pod)).forEach(this::mark);
+      return pods;
     } catch (Refusal | Unreachable failed) {
       LOG.warn("Failed to mark the pods from before the boot as not ready: {}", failed.getMessage());
+      return List.of();
     }
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
+import dev.keelson.agent.network.proxy.plan.Observations;
 import dev.keelson.agent.network.proxy.plan.Planner;
 import dev.keelson.agent.network.proxy.plan.PortPlan;
 import dev.keelson.agent.sample.MemoryApi;
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** Services and their slices as a test writes them: in JSON with names that need no quotes. */
 public final class SampleCluster {
@@ -90,6 +90,13 @@ public final class SampleCluster {
     return this;
   }
 
+  /** Labels all slices so far as written by this controller. */
+  SampleCluster managedBy(String controller) {
+    slices.forEach(slice -> slice.withObject("/metadata/labels")
+        .put("endpointslice.kubernetes.io/managed-by", controller));
+    return this;
+  }
+
   /** Makes them objects of an API; slices of the same name are replaced. */
   public void put(MemoryApi api) {
     services.forEach(service -> api.put(ResourceTypes.SERVICES, service));
@@ -105,10 +112,14 @@ public final class SampleCluster {
   }
 
   public List<PortPlan> plans(NodeLocation nodeLocation) {
+    return plans(nodeLocation, Observations.NONE);
+  }
+
+  List<PortPlan> plans(NodeLocation nodeLocation, Observations observed) {
     return services.stream()
         .flatMap(service -> Planner.plan(Service.of(service), EndpointSlice.TYPE.views(slices.stream()
         .filter(slice -> slice.path("metadata").path("labels").path("kubernetes.io/service-name").asText()
-            .equals(service.path("metadata").path("name").asText())).toList()), nodeLocation, Set.of()).stream())
+            .equals(service.path("metadata").path("name").asText())).toList()), nodeLocation, observed).stream())
         .toList();
   }
 }

@@ -31,8 +31,8 @@ public final class SampleProxy {
 
   /** With the usual ports of agent and DNS. */
   public static ProxySettings settings(String node, ProxySettings.Mode mode, Tools tools) {
-    return new ProxySettings(
-        node, mode, Layout.USUAL, 10_250, Optional.of(new InetSocketAddress("10.96.0.10", 10_253)), tools);
+    return new ProxySettings(node, mode, Layout.USUAL, 10_250, Optional.of(new InetSocketAddress("10.96.0.10", 10_253)),
+        tools, new DisputedPods());
   }
 
   private static SortedMap<ObjectKey, List<PortPlan>> services(SampleCluster cluster, NodeLocation place) {

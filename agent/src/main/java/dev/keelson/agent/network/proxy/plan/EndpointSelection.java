@@ -12,16 +12,27 @@ import java.util.function.Predicate;
 final class EndpointSelection {
   private EndpointSelection() {}
 
-  /** Drops the candidates in unreachable networks, unless no serving one would be left: the probes may be wrong. */
-  static List<Candidate> reachable(List<Candidate> all, Set<Network> unreachable) {
+  /**
+   * Returns the first of these that has a serving candidate: the reachable ones; the pods that this node itself finds
+   * ready; and all, because the probes may be wrong.
+   */
+  static List<Candidate> corrected(List<Candidate> all, Set<Network> unreachable) {
+    var reachable = reachable(all, unreachable);
+    if (reachable.stream().anyMatch(Candidate::isServing)) {
+      return reachable;
+    }
+    var own = all.stream().filter(Candidate::readyHere).map(Candidate::asReady).toList();
+    return own.isEmpty() ? all : own;
+  }
+
+  private static List<Candidate> reachable(List<Candidate> all, Set<Network> unreachable) {
     if (unreachable.isEmpty()) {
       return all;
     }
-    var reachable = all.stream().filter(candidate -> {
+    return all.stream().filter(candidate -> {
       var address = Network.of(InetAddress.ofLiteral(candidate.endpoint().address()));
       return unreachable.stream().noneMatch(network -> network.contains(address));
     }).toList();
-    return serving(reachable).isEmpty() ? all : reachable;
   }
 
   /** Returns the endpoints in the whole cluster, narrowed by topology hints. */
@@ -31,12 +42,13 @@ final class EndpointSelection {
 
   /** Returns the endpoints on this node, regardless of hints. */
   static List<ProxyEndpoint> local(Collection<Candidate> all) {
-    return usable(all.stream().filter(candidate -> candidate.endpoint().local()).toList(), _ -> true);
+    return usable(corrected(all.stream().filter(candidate -> candidate.endpoint().local()).toList(), Set.of()),
+        _ -> true);
   }
 
   /** Returns all serving endpoints, to which existing connections may continue. */
   static List<ProxyEndpoint> serving(Collection<Candidate> all) {
-    return all.stream().filter(candidate -> candidate.ready() || candidate.ending()).map(Candidate::endpoint)
+    return all.stream().filter(candidate -> candidate.isServing() || candidate.readyHere()).map(Candidate::endpoint)
         .distinct().sorted().toList();
   }
 

@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 public final class Planner {
   /** The label of services that another proxy handles. */
   private static final String OTHER_PROXY = "service.kubernetes.io/service-proxy-name";
+  private static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
+  private static final String SLICE_CONTROLLER = "endpointslice-controller.k8s.io";
 
   private static final int AFFINITY_SECONDS = 10_800;
   private static final int PORT_MAX = 65_535;
@@ -46,11 +48,10 @@ public final class Planner {
    * Returns one plan for each port and IP family; none for a service without a cluster IP.
    *
    * @param slices all slices of the service
-   * @param unreachable pod networks whose endpoints are used only if there are no others
    * @throws IllegalArgumentException if the service needs too many rules
    */
   public static List<PortPlan> plan(
-      Service service, Collection<EndpointSlice> slices, NodeLocation nodeLocation, Set<Network> unreachable) {
+      Service service, Collection<EndpointSlice> slices, NodeLocation nodeLocation, Observations observed) {
     var spec = service.spec();
     var address = spec.clusterIP();
     if (address.isEmpty() || address.equals("None") || spec.type() == ServiceType.EXTERNAL_NAME
@@ -65,7 +66,8 @@ public final class Planner {
       for (var family : Family.values()) {
         var portAddresses = portAddresses(service, port, family);
         if (!portAddresses.cluster().isEmpty()) {
-          var candidates = EndpointSelection.reachable(candidates(slices, name, family, nodeLocation), unreachable);
+          var candidates = EndpointSelection.corrected(
+              candidates(slices, name, family, nodeLocation, observed.readyHere()), observed.unreachable());
           var policy = Objects.requireNonNull(policies.get(family));
           rules += rules(portAddresses, policy, candidates.size());
           if (rules > RULES_MAX) {
@@ -125,19 +127,21 @@ public final class Planner {
         .flatMap(text -> Network.parse(text).stream()).filter(range -> range.family() == family).toList()));
   }
 
-  private static List<Candidate> candidates(
-      Collection<EndpointSlice> slices, PortName name, Family family, NodeLocation nodeLocation) {
+  private static List<Candidate> candidates(Collection<EndpointSlice> slices, PortName name, Family family,
+      NodeLocation nodeLocation, Set<PodAddress> readyHere) {
     var candidates = new ArrayList<Candidate>();
     for (var slice : slices) {
       if (slice.addressType() != (family == Family.IPV4 ? AddressType.IPV4 : AddressType.IPV6)) {
         continue;
       }
+      // In other slices, readiness is their author's decision, and not the pod's.
+      var ready = slice.label(MANAGED_BY).equals(SLICE_CONTROLLER) ? readyHere : Set.<PodAddress>of();
       for (var port : slice.ports()) {
         int number = port.port().orElse(0); // The API does not check the range of a slice's port.
         if (port.name().orElse("").equals(name.port()) && number > 0 && number <= PORT_MAX
             && Protocols.orDefault(port.protocolText()).equalsIgnoreCase(name.protocol())) {
           slice.endpoints().forEach(endpoint ->
-              Candidate.of(endpoint, number, family, nodeLocation).ifPresent(candidates::add));
+              Candidate.of(endpoint, number, family, nodeLocation, ready).ifPresent(candidates::add));
         }
       }
     }

@@ -1,0 +1,20 @@
+package dev.keelson.agent.network.proxy.plan;
+
+import dev.keelson.agent.network.address.Network;
+import java.util.Set;
+
+/**
+ * What this node knows about endpoints beyond their slices.
+ *
+ * @param unreachable pod networks whose endpoints are used only if there are no others
+ * @param readyHere pods of this node that are ready although their slices may deny it; also used only if there are no
+ *     others
+ */
+public record Observations(Set<Network> unreachable, Set<PodAddress> readyHere) {
+  public static final Observations NONE = new Observations(Set.of(), Set.of());
+
+  public Observations {
+    unreachable = Set.copyOf(unreachable);
+    readyHere = Set.copyOf(readyHere);
+  }
+}
