@@ -20,6 +20,8 @@ import java.util.function.Consumer;
  * <p>When a heartbeat is overdue, it opens a connection to the member. The kernel accepts that for a process that is
  * merely stalled, so a busy machine gets more time than a dead one, and still more if there have been stalls lately.
  * While heartbeats arrive, it sends nothing.
+ *
+ * <p>A leader whose connection has closed, and whose port refuses a new one, has exited. It is replaced at once.
  */
 public final class FailureDetector {
   // All times are in percent of the election timeout. Heartbeats are 50 apart.
@@ -60,20 +62,32 @@ public final class FailureDetector {
     /** Returns when the member's last message arrived, or {@code otherwise} if that is later. */
     long lastReceivedNanos(long memberId, long otherwise);
 
-    /** Whether a new connection to that member's peer port is accepted. */
+    /** Whether a new connection to that member's peer port is accepted or refused; fails if it is neither. */
     CompletableFuture<Boolean> accepts(long memberId);
+
+    /** Whether the connection that carried that member's last request has closed. */
+    boolean hasDisconnected(long memberId);
 
     /** Whether that member has reported to this leader that it has stepped aside. */
     boolean isAside(long memberId);
 
     /** Starts an election with a pre-vote, unless this member has heard from a leader or candidate meanwhile. */
     void campaign();
+
+    /** Starts an election with a pre-vote if this member still follows that leader, even just after a heartbeat. */
+    void replace(long leaderId);
   }
 
   /** The silence after which a member whose port is open counts as hung: as the leader, and for its other roles. */
   private record HangTimeouts(int leader, int member) {}
 
-  private enum Port { UNTRIED, TRYING, OPEN, CLOSED }
+  private enum Port {
+    UNTRIED, TRYING, OPEN, UNREACHABLE, REFUSED;
+
+    boolean isClosed() {
+      return this == UNREACHABLE || this == REFUSED;
+    }
+  }
 
   /** One period of silence of one member. */
   private static final class Silence {
@@ -104,7 +118,7 @@ public final class FailureDetector {
     });
   }
 
-  /** Checks all watched members, and schedules the next check. Must also be called after each change of role. */
+  /** Checks all watched members, and schedules the next check. Call it also after a change of role or a disconnect. */
   public void tick() {
     loop.assertOwned();
     long now = time.monotonicNanos();
@@ -115,12 +129,14 @@ public final class FailureDetector {
       calmFromNanos = now + STALL_MEMORY * percentNanos;
     }
     silences.replaceAll((id, watch) -> renewed(id, watch, now, stalled));
-    silences.forEach((id, watch) -> probePort(id, watch, now));
+    boolean orphaned = isOrphaned(role, now);
+    silences.forEach((id, watch) -> probePort(id, watch, now, orphaned));
     if (role instanceof MemberRole.Following(long _, long leader)) {
-      campaignIfDue(leader, now);
+      campaignIfDue(leader, now, orphaned);
     }
     report(role instanceof MemberRole.Leading ? lost(now) : Map.of());
-    long pause = silences.values().stream().mapToLong(watch -> pause(silence(watch, now))).min().orElse(DOWN);
+    long pause = orphaned ? STEP
+        : silences.values().stream().mapToLong(watch -> pause(silence(watch, now))).min().orElse(DOWN);
     timer.cancel();
     dueNanos = now + pause * percentNanos;
     timer = loop.after(Duration.ofNanos(pause * percentNanos), this::tick);
@@ -137,6 +153,12 @@ public final class FailureDetector {
     watched.stream().filter(id -> id != selfId).forEach(id -> silences.putIfAbsent(id, new Silence(now)));
   }
 
+  /** Whether this is a follower whose leader has disconnected, and has not been silent for long enough to be down. */
+  private boolean isOrphaned(MemberRole role, long now) {
+    return role instanceof MemberRole.Following(long _, long leader) && group.hasDisconnected(leader)
+        && silences.values().stream().anyMatch(watch -> silence(watch, now) < DOWN); // only the leader is watched
+  }
+
   /** A member that was down or hung has failed rather than stalled. */
   private boolean hasRecovered(long id, Silence watch) {
     long silence = silence(watch, group.lastReceivedNanos(id, watch.sinceNanos));
@@ -149,35 +171,44 @@ public final class FailureDetector {
 
   private Silence renewed(long id, Silence watch, long now, boolean stalled) {
     long lastReceived = group.lastReceivedNanos(id, watch.sinceNanos);
-    if (stalled && (watch.port != Port.CLOSED || lastReceived != watch.sinceNanos)) {
+    if (stalled && (!watch.port.isClosed() || lastReceived != watch.sinceNanos)) {
       return new Silence(now - Math.min(now - lastReceived, OVERDUE * percentNanos)); // the evidence is collected again
     }
     return lastReceived == watch.sinceNanos ? watch : new Silence(lastReceived);
   }
 
-  private void probePort(long id, Silence watch, long now) {
+  private void probePort(long id, Silence watch, long now, boolean orphaned) {
     long sinceTried = (now - watch.triedNanos) / percentNanos;
     if (watch.port == Port.TRYING && sinceTried >= CONNECT_TIMEOUT) {
-      watch.port = Port.CLOSED;
+      watch.port = Port.UNREACHABLE;
     }
-    // A stalled member can still die. One that was down sends something as soon as it is back.
-    if (watch.port == Port.UNTRIED ? silence(watch, now) >= OVERDUE : watch.port == Port.OPEN && sinceTried >= DOWN) {
+    boolean due = switch (watch.port) {
+      case UNTRIED -> orphaned || silence(watch, now) >= OVERDUE;
+      // A stalled member can still die, and an exiting one may close its port last.
+      case OPEN -> sinceTried >= (orphaned ? STEP : DOWN);
+      case TRYING, UNREACHABLE, REFUSED -> false; // One that was down sends something as soon as it is back.
+    };
+    if (due) {
       watch.port = Port.TRYING;
       watch.triedNanos = now;
       loop.deliver(group.accepts(id),
-          (accepted, _) -> watch.port = Boolean.TRUE.equals(accepted) ? Port.OPEN : Port.CLOSED);
+          (accepted, _) -> watch.port = accepted == null ? Port.UNREACHABLE : accepted ? Port.OPEN : Port.REFUSED);
     }
   }
 
-  private void campaignIfDue(long leader, long now) {
+  private void campaignIfDue(long leader, long now, boolean orphaned) {
     Silence watch = silences.get(leader);
-    if (watch == null || silence(watch, now) < DOWN) {
+    if (watch == null || (!orphaned && silence(watch, now) < DOWN)) {
       return;
     }
     Set<Long> voters = group.voters();
-    long earlier = voters.stream().filter(id -> id != leader && id < selfId).count();
-    long due = (watch.port == Port.CLOSED ? DOWN : hangTimeouts(now).leader()) + STEP + earlier * STAGGER;
-    if (voters.contains(selfId) && silence(watch, now) >= due) {
+    if (!voters.contains(selfId)) {
+      return;
+    }
+    long turn = STEP + STAGGER * voters.stream().filter(id -> id != leader && id < selfId).count();
+    if (orphaned && watch.port == Port.REFUSED && now - watch.triedNanos >= turn * percentNanos) {
+      group.replace(leader);
+    } else if (silence(watch, now) >= turn + (watch.port.isClosed() ? DOWN : hangTimeouts(now).leader())) {
       group.campaign();
     }
   }
@@ -185,8 +216,8 @@ public final class FailureDetector {
   private Map<Long, MemberLoss> lost(long now) {
     var lost = new HashMap<Long, MemberLoss>();
     silences.forEach((id, watch) -> {
-      if (silence(watch, now) >= (watch.port == Port.CLOSED ? DOWN : hangTimeouts(now).member())) {
-        lost.put(id, watch.port == Port.CLOSED ? MemberLoss.DOWN : MemberLoss.HUNG);
+      if (silence(watch, now) >= (watch.port.isClosed() ? DOWN : hangTimeouts(now).member())) {
+        lost.put(id, watch.port.isClosed() ? MemberLoss.DOWN : MemberLoss.HUNG);
       } else if (group.isAside(id)) {
         lost.put(id, MemberLoss.ASIDE);
       }

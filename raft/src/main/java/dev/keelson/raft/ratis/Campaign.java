@@ -1,7 +1,10 @@
 package dev.keelson.raft.ratis;
 
 import dev.keelson.raft.ratis.internal.RatisInternals;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.FollowerInfoProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
@@ -16,17 +19,25 @@ final class Campaign {
 
   /** Checks the same conditions as Ratis' timer, with the shortest timeout that it could have drawn. */
   static void start(RaftServer.Division division) {
+    startIf(division,
+        follower -> follower.getLeaderInfo().getLastRpcElapsedTimeMs() >= division.properties().minRpcTimeoutMs());
+  }
+
+  /** Waits for no timeout. A follower that has voted meanwhile has no leader, and so leaves that election alone. */
+  static void replace(RaftServer.Division division, RaftPeerId leader, BooleanSupplier supportsCandidate) {
+    startIf(division, _ -> leader.equals(division.getInfo().getLeaderId()) && !supportsCandidate.getAsBoolean());
+  }
+
+  private static void startIf(RaftServer.Division division, Predicate<FollowerInfoProto> isDue) {
     synchronized (division) { // Ratis holds this lock while it changes its role
       DivisionInfo info = division.getInfo();
       if (info.getLifeCycleState() != LifeCycle.State.RUNNING || !info.isFollower()) {
         return;
       }
       FollowerInfoProto follower = info.getRoleInfoProto().getFollowerInfo();
-      if (follower.getOutstandingOp() > 0
-          || follower.getLeaderInfo().getLastRpcElapsedTimeMs() < division.properties().minRpcTimeoutMs()) {
-        return;
+      if (follower.getOutstandingOp() == 0 && isDue.test(follower)) {
+        RatisInternals.startElection(division);
       }
-      RatisInternals.startElection(division);
     }
   }
 }

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -182,6 +183,10 @@ final class RatisNode implements AutoCloseable {
 
   void campaign() {
     Campaign.start(division);
+  }
+
+  void replace(long leaderId, BooleanSupplier supportsCandidate) {
+    Campaign.replace(division, MemberIds.of(leaderId), supportsCandidate);
   }
 
   Configuration configuration() {

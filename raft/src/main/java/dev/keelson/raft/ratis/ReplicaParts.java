@@ -16,6 +16,7 @@ import dev.keelson.raft.proposal.PendingProposals;
 import dev.keelson.raft.proposal.Proposer;
 import dev.keelson.raft.ratis.rpc.ApplyBacklog;
 import dev.keelson.raft.ratis.rpc.AsideGate;
+import dev.keelson.raft.ratis.rpc.EarlyPreVotes;
 import dev.keelson.raft.ratis.rpc.FollowerExecutor;
 import dev.keelson.raft.ratis.rpc.OldCopyCheck;
 import dev.keelson.raft.ratis.rpc.PeerRpc;
@@ -70,16 +71,16 @@ final class ReplicaParts implements LogKeeper.Log, RatisStateMachine.Events {
     FaultHandler faults = dependencies.faults();
     var machine = new RatisStateMachine(new EntryApplier(state.gate(), proposals, selfId, progress), position, faults,
         this, files, transport.failpoints);
+    var earlyPreVotes = new EarlyPreVotes(transport.listener::hasDisconnected, time, settings.electionTimeout());
     node = RatisNode.create(settings, machine, new PeerRpc.Parts(transport.links, transport.listener, settings.listen(),
         transport.appenders, new FollowerExecutor(loop), watchers, backlog, transport.emptyMember,
-        new OldCopyCheck(selfId, faults), files, aside, faults), state.contents());
+        new OldCopyCheck(selfId, faults), files, aside, earlyPreVotes, faults), state.contents());
 
     var calls = new LeaderCalls(transport.links, transport.emptyMember);
     leadership = new Leadership(loop, time, node::memberRole, transport.links::isConnected, dependencies.listener(),
         settings.electionTimeout());
     failureDetector = new FailureDetector(loop, time,
-        new FailureDetectorGroup(leadership, node, transport.links, transport.appenders),
-        selfId, settings.electionTimeout());
+        new FailureDetectorGroup(leadership, node, transport, earlyPreVotes), selfId, settings.electionTimeout());
     rounds = new ConfirmationRounds(loop, leadership, transport.appenders);
     proposer = new Proposer(loop, time, proposals, leadership, calls::forward, selfId);
     writer = new LogWriter(loop, leadership, proposer, node.appends(), selfId);
@@ -155,6 +156,11 @@ final class ReplicaParts implements LogKeeper.Log, RatisStateMachine.Events {
     leadership.addListener(_ -> reads.roleChanged());
     leadership.addListener(_ -> leaderQueries.roleChanged());
     leadership.addListener(_ -> failureDetector.tick());
+    transport.listener.onDisconnect(() -> {
+      if (leadership.memberRole() instanceof MemberRole.Following) {
+        failureDetector.tick();
+      }
+    });
     LeaderCalls.serve(transport.listener, transport.appenders, writer, rounds, leaderQueries);
   }
 

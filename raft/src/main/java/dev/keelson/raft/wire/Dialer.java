@@ -10,9 +10,11 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -47,13 +49,25 @@ public final class Dialer {
     return connect(url, pipeline -> pipeline.addLast(Frame.decoder(payloadBytesMax), handler.get()));
   }
 
-  /** Opens a connection and closes it again. Without TLS, so that only the other side's kernel is needed. */
+  /**
+   * Opens a connection and closes it again. Without TLS, so that only the other side's kernel is needed. The result is
+   * false only if that side has refused the connection; any other obstacle fails the future.
+   */
   CompletableFuture<Boolean> accepts(PeerUrl url) {
     var accepted = new CompletableFuture<Boolean>();
     var plain = new PeerUrl(url.text(), false, url.host(), url.port(), url.socketFile());
-    ChannelFuture _ = connect(plain, _ -> {}).addListener(connecting -> accepted.complete(connecting.isSuccess()))
-        .addListener(ChannelFutureListener.CLOSE);
+    ChannelFuture _ = connect(plain, _ -> {}).addListener(connecting -> {
+      if (connecting.isSuccess() || isRefusal(connecting.cause())) {
+        accepted.complete(connecting.isSuccess());
+      } else {
+        accepted.completeExceptionally(connecting.cause());
+      }
+    }).addListener(ChannelFutureListener.CLOSE);
     return accepted;
+  }
+
+  private static boolean isRefusal(Throwable cause) {
+    return cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException);
   }
 
   /** Opens a connection. {@code handlers} adds to its pipeline after the TLS handlers. */

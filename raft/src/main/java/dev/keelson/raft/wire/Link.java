@@ -119,7 +119,8 @@ public final class Link {
 
   /** Whether a further connection is accepted, at the URL that was used last. */
   CompletableFuture<Boolean> accepts() {
-    return dialed.or(address::next).map(dialer::accepts).orElseGet(() -> CompletableFuture.completedFuture(false));
+    return dialed.or(address::next).map(dialer::accepts).orElseGet(
+        () -> CompletableFuture.failedFuture(new IOException("no peer URL is known for member " + name())));
   }
 
   /** Sets the URLs for the next connection attempt. */

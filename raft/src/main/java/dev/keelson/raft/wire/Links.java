@@ -93,9 +93,9 @@ public final class Links {
     find(memberId).ifPresent(Link::retryNow);
   }
 
-  /** Whether that member's peer port accepts a new connection. Called on the loop. */
+  /** Whether that member's peer port accepts or refuses a new connection; fails if neither. Called on the loop. */
   public CompletableFuture<Boolean> accepts(long memberId) {
-    return find(memberId).map(Link::accepts).orElseGet(() -> CompletableFuture.completedFuture(false));
+    return find(memberId).map(Link::accepts).orElseGet(() -> CompletableFuture.failedFuture(noLink(memberId)));
   }
 
   public PeerTraffic traffic() {

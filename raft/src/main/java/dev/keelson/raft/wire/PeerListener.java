@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +84,8 @@ public final class PeerListener {
   private final TlsMismatchLog tlsMismatchLog = new TlsMismatchLog();
   /** The last connection of each member that has sent a request, in the order of arrival. Owned by the loop. */
   private final Map<Long, Long> newest = new HashMap<>();
+  private final Set<Long> disconnected = ConcurrentHashMap.newKeySet();
+  private Runnable onDisconnect = () -> { };
   private long connectionCount;
   private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
@@ -101,6 +104,16 @@ public final class PeerListener {
 
   public void onParts(Method method, PartsHandler handler) {
     partsHandlers.put(method, handler);
+  }
+
+  /** Sets what runs on the loop when {@link #hasDisconnected} becomes true for a member. */
+  public void onDisconnect(Runnable action) {
+    onDisconnect = action;
+  }
+
+  /** Whether the connection that carried that member's last request has closed. Thread-safe. */
+  public boolean hasDisconnected(long memberId) {
+    return disconnected.contains(memberId);
   }
 
   /** Sets the handler for HTTP requests, which come from clients that are not members. */
@@ -223,6 +236,11 @@ public final class PeerListener {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
       channelWritabilityChanged(context);
+      Hello caller = hello;
+      if (caller != null && newest.getOrDefault(caller.from(), 0L) == connectionNumber) {
+        disconnected.add(caller.from());
+        onDisconnect.run();
+      }
     }
 
     @Override
@@ -264,6 +282,9 @@ public final class PeerListener {
         // The peer has abandoned this connection and retried on another, so requests here are duplicates or stale.
         ChannelFuture _ = context.close();
         return;
+      }
+      if (!disconnected.isEmpty()) {
+        disconnected.remove(caller.from());
       }
       Handler handler = handlers.get(method);
       if (handler == null) {

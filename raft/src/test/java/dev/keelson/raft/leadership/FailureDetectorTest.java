@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.raft.MemberLoss;
 import dev.keelson.raft.TestLoop;
+import java.net.NoRouteToHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,8 @@ final class FailureDetectorTest implements FailureDetector.Group {
   private final AtomicInteger connections = new AtomicInteger();
   private final List<Long> campaigns = new CopyOnWriteArrayList<>();
   private volatile MemberRole role = new MemberRole.Following(1, 1);
+  private final List<Long> replaced = new CopyOnWriteArrayList<>();
+  private volatile boolean disconnected;
   private volatile String port = "open";
   private volatile Map<Long, MemberLoss> lost = Map.of();
 
@@ -75,6 +78,42 @@ final class FailureDetectorTest implements FailureDetector.Group {
     assertNull(lost.get(2L));
     pass(200);
     assertEquals(MemberLoss.HUNG, lost.get(2L));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 25", "3, 175"})
+  void followers_replace_a_leader_that_has_exited_in_turn_and_without_a_timeout(long self, long earliest)
+      throws Exception {
+    port = "refuses";
+    disconnect(start(self));
+    pass(earliest);
+    assertEquals(List.of(), replaced);
+    pass(50);
+    assertEquals(1L, replaced.getFirst());
+  }
+
+  @Test
+  void an_exiting_leader_may_close_its_port_after_its_connection() throws Exception {
+    disconnect(start(2));
+    pass(100);
+    port = "refuses";
+    pass(125);
+    assertEquals(1L, replaced.getFirst());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"open, true, 1200", "silent, true, 1000", "no route, true, 1000", "refuses, false, 1000"})
+  void a_leader_that_may_still_run_keeps_its_time(String state, boolean closes, long earliest) throws Exception {
+    port = state;
+    var detector = start(2);
+    if (closes) {
+      disconnect(detector);
+    }
+    pass(earliest);
+    assertEquals(List.of(), campaigns);
+    pass(100);
+    assertEquals(List.of(), replaced);
+    assertTrue(!campaigns.isEmpty());
   }
 
   @Test
@@ -135,6 +174,11 @@ final class FailureDetectorTest implements FailureDetector.Group {
     return detector;
   }
 
+  private void disconnect(FailureDetector detector) throws InterruptedException {
+    disconnected = true;
+    loop.run(detector::tick);
+  }
+
   private void pass(long millis) throws InterruptedException {
     for (long passed = 0; passed < millis; passed += 25) {
       loop.run(() -> nanos.addAndGet(25 * MILLI));
@@ -159,7 +203,21 @@ final class FailureDetectorTest implements FailureDetector.Group {
   @Override
   public CompletableFuture<Boolean> accepts(long memberId) {
     connections.incrementAndGet();
-    return port.equals("silent") ? new CompletableFuture<>() : CompletableFuture.completedFuture(port.equals("open"));
+    return switch (port) {
+      case "silent" -> new CompletableFuture<>();
+      case "no route" -> CompletableFuture.failedFuture(new NoRouteToHostException());
+      default -> CompletableFuture.completedFuture(port.equals("open"));
+    };
+  }
+
+  @Override
+  public boolean hasDisconnected(long memberId) {
+    return disconnected;
+  }
+
+  @Override
+  public void replace(long leaderId) {
+    replaced.add(leaderId);
   }
 
   @Override

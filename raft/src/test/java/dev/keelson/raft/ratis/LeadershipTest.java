@@ -93,6 +93,19 @@ final class LeadershipTest {
     }
   }
 
+  /** The election timeout is longer than the test's patience, and the partition prevents a transfer. */
+  @Test
+  void a_leader_that_exits_without_a_transfer_is_replaced_before_the_election_timeout() throws Exception {
+    try (TestCluster cluster = TestCluster.of(3, directory, PATIENCE.plusSeconds(5), 100_000)) {
+      TestCluster.Running old = cluster.leader();
+      cluster.putOnAll(old, "k", "v");
+      cluster.network.cut(old.id());
+      cluster.stop(old.id());
+      put(cluster.follower(), "k", "w");
+      cluster.awaitSame(2);
+    }
+  }
+
   @Test
   void the_leader_reports_a_member_that_has_stopped_until_it_is_back() throws Exception {
     try (TestCluster cluster = TestCluster.hasty(3, directory)) {

@@ -102,7 +102,7 @@ final class TestCluster implements AutoCloseable {
     return of(size, directory, Duration.ofMillis(500), snapshotEntries);
   }
 
-  private static TestCluster of(int size, Path directory, Duration electionTimeout, long snapshotEntries)
+  static TestCluster of(int size, Path directory, Duration electionTimeout, long snapshotEntries)
       throws IOException {
     return on(id -> directory.resolve(Long.toHexString(id)), size, electionTimeout, snapshotEntries);
   }

@@ -96,6 +96,22 @@ class LinkTest {
   }
 
   @Test
+  void a_member_counts_as_disconnected_from_the_end_of_its_connection_until_its_next_request() throws Exception {
+    var closed = new CompletableFuture<Void>();
+    server.onDisconnect(() -> closed.complete(null));
+    server.on(Method.ASK, request -> CompletableFuture.completedFuture(Payload.of(request)));
+    server.open(List.of(address));
+    ask("a").get();
+    assertFalse(server.hasDisconnected(CALLER));
+    links.close();
+    closed.get();
+    assertTrue(server.hasDisconnected(CALLER));
+    links = links(Duration.ofSeconds(20));
+    ask("b").get();
+    assertFalse(server.hasDisconnected(CALLER));
+  }
+
+  @Test
   void requests_are_heard_in_the_order_in_which_they_were_made() throws Exception {
     List<Integer> received = new ArrayList<>();
     server.on(Method.FORWARD, request -> {

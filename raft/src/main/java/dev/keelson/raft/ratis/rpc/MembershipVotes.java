@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -14,7 +13,6 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
 import org.slf4j.Logger;
@@ -44,27 +42,17 @@ final class MembershipVotes {
       }
       boolean bothVote = voters.contains(self.getId()) && voters.contains(candidate);
       boolean electsItself = voters.equals(List.of(self.getId()));
-      Optional<TermIndex> last = lastEntry(self);
-      if (!bothVote && !electsItself && last.isPresent() && grants(self, last.get(), candidate, request)) {
-        return RequestVoteReplyProto.newBuilder()
-            .setServerReply(RaftRpcReplyProto.newBuilder()
-                .setRequestorId(head.getRequestorId())
-                .setReplyId(self.getId().toByteString())
-                .setRaftGroupId(head.getRaftGroupId())
-                .setCallId(head.getCallId())
-                .setSuccess(true))
-            .setTerm(self.getInfo().getCurrentTerm())
-            .setLastEntry(last.get().toProto())
-            .build();
+      Optional<TermIndex> last = VoteReplies.lastEntryIfCovered(self, request);
+      if (!bothVote && !electsItself && last.isPresent() && grants(self, candidate, request)) {
+        return VoteReplies.granted(self, request, last.get());
       }
     }
     return server.requestVote(request); // It waits for threads that need the lock.
   }
 
-  private static boolean grants(
-      RaftServer.Division self, TermIndex last, RaftPeerId candidate, RequestVoteRequestProto request) {
+  private static boolean grants(RaftServer.Division self, RaftPeerId candidate, RequestVoteRequestProto request) {
     DivisionInfo info = self.getInfo();
-    if (!info.isAlive() || info.isLeader() || TermIndex.valueOf(request.getCandidateLastEntry()).compareTo(last) < 0) {
+    if (!info.isAlive() || info.isLeader()) {
       return false;
     }
     if (request.getPreVote()) {
@@ -85,11 +73,5 @@ final class MembershipVotes {
         && !Objects.requireNonNullElse(info.getLeaderId(), candidate).equals(candidate)
         && info.getRoleInfoProto().getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs()
             < self.properties().minRpcTimeoutMs();
-  }
-
-  /** Returns empty for a member without data. Its vote is never needed: a member catches up before it gets one. */
-  private static Optional<TermIndex> lastEntry(RaftServer.Division self) {
-    return Optional.ofNullable(self.getRaftLog().getLastEntryTermIndex())
-        .or(() -> Optional.ofNullable(self.getStateMachine().getLatestSnapshot()).map(SnapshotInfo::getTermIndex));
   }
 }

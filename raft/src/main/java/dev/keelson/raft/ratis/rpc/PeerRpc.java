@@ -64,7 +64,7 @@ public final class PeerRpc implements RaftServerRpc {
   public record Parts(
       Links links, PeerListener peerListener, List<SocketAddress> listen, Appenders appenders, FollowerExecutor steps,
       WatcherReport watchers, ApplyBacklog backlog, EmptyMemberCheck blankMember, OldCopyCheck oldCopy,
-      LogFiles files, AsideGate aside, FaultHandler faults) {
+      LogFiles files, AsideGate aside, EarlyPreVotes earlyPreVotes, FaultHandler faults) {
     public static final String KEY = "keelson.parts";
   }
 
@@ -108,8 +108,7 @@ public final class PeerRpc implements RaftServerRpc {
         request -> append(server, request, bytes.length)));
     parts.peerListener.on(Method.VOTE, bytes -> handle(
         RequestVoteRequestProto.parser(), bytes, RequestVoteRequestProto::getServerRequest,
-        request ->
-            runBlocking(() -> votes.respond(request, voteRequest -> MembershipVotes.respond(server, voteRequest)))));
+        request -> runBlocking(() -> votes.respond(request, vote -> vote(server, vote)))));
     parts.peerListener.on(Method.ANNOUNCE_CHECKPOINT, bytes -> handle(
         InstallSnapshotRequestProto.parser(), bytes, InstallSnapshotRequestProto::getServerRequest,
         request -> runBlocking(() -> offers.forward(
@@ -206,6 +205,11 @@ public final class PeerRpc implements RaftServerRpc {
     } catch (IOException refused) {
       return CompletableFuture.failedFuture(refused);
     }
+  }
+
+  private RequestVoteReplyProto vote(RaftServer server, RequestVoteRequestProto request) throws IOException {
+    var early = parts.earlyPreVotes.grant(parts.appenders.division(), request);
+    return early.isPresent() ? early.get() : MembershipVotes.respond(server, request);
   }
 
   /** Queues the entries for the log, on the loop. The response follows once they are on disk. */
