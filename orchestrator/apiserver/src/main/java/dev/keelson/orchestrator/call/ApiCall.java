@@ -148,6 +148,14 @@ public final class ApiCall {
     return compress ? Compression.compress(output) : output;
   }
 
+  /** Aborts a streamed response, so that the client does not take it for complete. */
+  public void abortStream() {
+    var begun = responseStream;
+    if (begun != null) {
+      begun.abort();
+    }
+  }
+
   /** Aborts a streamed response if its client has read nothing since the previous call. */
   public void abortIfStalled() {
     var begun = responseStream;

@@ -38,7 +38,8 @@ record BoundedList<T>(long heapBytes, ToIntFunction<T> jsonBytes, Function<List<
     return list;
   }
 
-  private List<T> nextBatch(Iterator<T> objects) {
+  /** Takes as many objects as are converted at once. */
+  List<T> nextBatch(Iterator<T> objects) {
     var batch = new ArrayList<T>();
     long bytes = 0;
     while (bytes < BATCH_BYTES && objects.hasNext()) {

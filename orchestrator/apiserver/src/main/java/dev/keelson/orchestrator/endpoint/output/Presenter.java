@@ -27,6 +27,7 @@ import java.io.UncheckedIOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Writes objects in the form that the client requests: complete, as a table, or only their metadata. */
 public final class Presenter {
@@ -82,12 +83,38 @@ public final class Presenter {
         call.reply(200, list);
         return;
       }
-      stream(call, served, acceptance, listing);
+      stream(call, acceptance, body(served.resource(), acceptance, listing));
       return;
     }
+    listConverted(call, served, acceptance, listing);
+  }
+
+  /** A short list is never streamed, so that it gets an error status if it fails, and is compressed only if useful. */
+  private void listConverted(ApiCall call, ServedVersion served, ResponseFormat acceptance, Listing listing) {
     var bounded = new BoundedList<Entry>(Runtime.getRuntime().maxMemory(), Entry::length, batch -> list(call, served,
         acceptance.form(), metadata(listing), served.versions().fromStored(batch.stream().map(Entry::tree).toList())));
-    call.reply(200, bounded.of(listing.items()));
+    if (!canStreamRows(call, acceptance, served)) {
+      call.reply(200, bounded.of(listing.items()));
+      return;
+    }
+    var rest = listing.items().iterator();
+    var first = bounded.nextBatch(rest);
+    if (!rest.hasNext()) {
+      call.reply(200, bounded.of(first));
+      return;
+    }
+    var rows = new JsonRowsWriter(bounded.of(List.of()), row(call, served, acceptance.form()));
+    stream(call, acceptance, out -> rows.write(first, rest, out));
+  }
+
+  private Function<Entry, JsonNode> row(ApiCall call, ServedVersion served, Form form) {
+    if (form == Form.METADATA) {
+      return entry -> PartialMetadata.of(entry.tree());
+    }
+    var tables = tables(served.resource());
+    var include = include(call);
+    var now = clock.instant();
+    return entry -> tables.row(entry.tree(), include, now);
   }
 
   private void audit(ApiCall call, ServedVersion served, Listing listing) {
@@ -128,13 +155,15 @@ public final class Presenter {
   }
 
   private ObjectNode table(ApiCall call, ServedVersion served, List<ObjectNode> objects, JsonNode metadata) {
-    var include = switch (call.query().text("includeObject")) {
+    return tables(served.resource()).table(metadata, objects, include(call), clock.instant());
+  }
+
+  private static Include include(ApiCall call) {
+    return switch (call.query().text("includeObject")) {
       case "None" -> Include.NONE;
       case "Object" -> Include.OBJECT;
       default -> Include.METADATA;
     };
-    return tables(served.resource())
-        .table(metadata, objects, include, clock.instant());
   }
 
   private static TableConverter tables(Resource resource) {
@@ -154,13 +183,18 @@ public final class Presenter {
     return metadata.tree();
   }
 
-  private static void stream(ApiCall call, ServedVersion served, ResponseFormat acceptance, Listing listing) {
-    Body body = body(served.resource(), acceptance, listing); // may fail, so it precedes the response
-    try (var out = call.stream(200, acceptance.contentType())) {
+  private static void stream(ApiCall call, ResponseFormat acceptance, Body body) {
+    try {
+      var out = call.stream(200, acceptance.contentType());
       body.write(out);
       AuditContext.current().responseEnding();
+      out.close();
     } catch (IOException disconnected) {
+      call.abortStream();
       throw new UncheckedIOException(disconnected);
+    } catch (RuntimeException failed) {
+      call.abortStream();
+      throw failed;
     }
   }
 
@@ -169,6 +203,12 @@ public final class Presenter {
       return new ProtobufListWriter(resource, metadata(listing), listing.items())::write;
     }
     return out -> new JsonListWriter(resource, metadata(listing)).write(listing.items(), out);
+  }
+
+  /** A conversion can fail, which the client must learn from the status. An audit event needs the whole response. */
+  private static boolean canStreamRows(ApiCall call, ResponseFormat acceptance, ServedVersion served) {
+    return acceptance.encoding() == Encoding.JSON && !acceptance.pretty() && !served.isConverted()
+        && !(call.http() instanceof InProcessCall) && !AuditContext.current().records(AuditLevel.REQUEST_RESPONSE);
   }
 
   private static boolean canSendAsCached(ResponseFormat acceptance, ServedVersion served) {
