@@ -6,10 +6,12 @@ import dev.keelson.bench.contest.Contest;
 import dev.keelson.bench.contest.EtcdctlStarts;
 import dev.keelson.bench.contest.IdleMembers;
 import dev.keelson.bench.contest.LeaderFailover;
+import dev.keelson.bench.contest.LightLoad;
 import dev.keelson.bench.contest.Plan;
 import dev.keelson.bench.contest.SingleMember;
 import dev.keelson.bench.contest.WarmStores;
 import dev.keelson.bench.kube.Rollouts;
+import dev.keelson.bench.kube.ServerStarts;
 import dev.keelson.bench.kube.Takeover;
 import dev.keelson.bench.kube.UpstreamCreates;
 import dev.keelson.bench.load.Workloads;
@@ -31,7 +33,8 @@ import java.util.stream.Stream;
 
 /** The command line of {@code ./dev bench}. */
 final class Options {
-  private static final List<String> DEFAULT_PARTS = List.of("cold", "warm", "single", "failover", "etcdctl", "pods");
+  private static final List<String> DEFAULT_PARTS =
+      List.of("light", "cold", "warm", "single", "failover", "etcdctl", "start", "pods");
   private static final List<String> OTHER_PARTS = List.of("idle", "takeover", "apiserver");
   private static final List<String> COLD = List.of("put-1", "put-100", "put-1000", "get");
   private static final List<String> WARM = List.of("put-1", "put-100", "put-1000", "get", "range", "watch");
@@ -49,13 +52,15 @@ final class Options {
                          [--rest=SECONDS] [--against=COMMIT|PRODUCT]
              bench proxy [--services=N]
 
-      Without a command, measures Keelson and the newest etcd and Kubernetes in turn, which takes about 25 minutes.
+      Without a command, measures Keelson and the newest etcd and Kubernetes in turn, which takes about 35 minutes.
       Tables go to standard output as Markdown, and progress to standard error. --only selects among these parts:
+        light        Latency of ten puts a second, from the start of three members on.
         cold         Memory and first requests of three members that have been idle since their start.
         warm         Puts, gets, ranges, watches and memory of three warmed-up members.
         single       One member: its first start, and a million keys.
         failover     Time without writes after the leader is killed or frozen.
         etcdctl      Time until the first request and the first output of a command.
+        start        Time until a new store and API server are ready.
         pods         One control plane: rollouts on hollow nodes, and memory, CPU and disk writes at rest.
       These run only if --only names them:
         idle         Memory, CPU and disk writes of idle members.
@@ -78,14 +83,15 @@ final class Options {
                      (default: 10,000 Services).
 
       Options:
-        --page       Write docs/reference/performance.md, in about 20 minutes (defaults: --pods=1000 --rest=20).
+        --page       Write docs/reference/performance.md, in about 30 minutes (defaults: --pods=1000 --rest=20).
                      With --quick, or if a part fails, only bench/target/performance.md is written.
         --quick      A smoke test of about three minutes: one short round, small sizes, hardly any warm-up.
         --against    Compare with another Keelson: a commit, which is built into the user's cache, or the directory
                      of a built product.
-        --tls        Whether clients and members connect with TLS (default: no; both for etcdctl).
+        --tls        Whether clients and members connect with TLS (default: no; both for light and etcdctl).
         --rounds     How often the sides take turns (default: 3).
         --scale      Number of requests in each measurement, in percent of the default.
+        --minutes    Duration of light (default: 5).
         --seconds    Duration of a profile (default: 15).
         --idle       Seconds for which new members are idle before cold or idle measures them (default: 25).
         --warm-up    Seconds of warm-up for both sides together; the last pass is completed (default: 150).
@@ -115,6 +121,7 @@ final class Options {
     var plan = plan(arguments, quick, page);
     int nodes = arguments.number("--nodes", quick ? 30 : 300);
     int pods = arguments.number("--pods", quick ? 100 : page ? 1_000 : 3_000);
+    int minutes = arguments.number("--minutes", quick ? 1 : 5);
     var batches = Workloads.all(arguments.benchmark());
     var kubernetes = arguments.value("--kubernetes").map(Path::of);
     var ours = arguments.ours();
@@ -133,13 +140,19 @@ final class Options {
     others.put("single", new SingleMember(contest, quick ? 50_000 : 1_000_000)::run);
     others.put("failover", new LeaderFailover(contest)::run);
     others.put("etcdctl", new EtcdctlStarts(contest, tlsModes(tls.orElse("both")))::run);
+    others.put("start", new ServerStarts(contest)::run);
     others.put("pods", new Rollouts(contest, nodes, pods)::run);
     others.put("takeover", new Takeover(contest)::run);
     kubernetes.ifPresent(programs -> others.put(
         "apiserver",
         new UpstreamCreates(contest, new ServerProgram("Kubernetes", programs.resolve("kube-apiserver")))::run));
     others.keySet().retainAll(chosen);
-    var parts = loads(contest, chosen, batches, tlsModes);
+    var parts = new LinkedHashMap<String, Suite.Part>();
+    if (chosen.contains("light")) {
+      tlsModes(tls.orElse("both"))
+          .forEach(on -> parts.put(on ? "light with TLS" : "light", new LightLoad(contest, minutes, on)::run));
+    }
+    parts.putAll(loads(contest, chosen, batches, tlsModes));
     parts.putAll(others);
     return new Suite(contest, parts, page);
   }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 /** Measures the time from etcdctl's start to its first request and output. Both sides use the same servers. */
 public record EtcdctlStarts(Contest contest, List<Boolean> tlsModes) {
   private static final int RUNS_PER_ROUND = 2;
-  private static final Set<String> ON_THE_PAGE = Set.of("get", "lock", "watch");
+  private static final Set<String> ON_THE_PAGE = Set.of("get", "lock", "watch", "endpoint status");
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /**
@@ -29,7 +29,9 @@ public record EtcdctlStarts(Contest contest, List<Boolean> tlsModes) {
       new Command("lock", "lock lock-%d", "lock-"),
       new Command("elect", "elect election-%d proposal", "election-"),
       new Command("watch", "watch --rev=1 key", "PUT"),
-      new Command("user list", "user list", "alice"));
+      new Command("user list", "user list", "alice"),
+      // Keelson's etcdctl connects in Java for this one.
+      new Command("endpoint status", "endpoint status --cluster", "http"));
 
   public void run() throws IOException, InterruptedException {
     var requests = new Comparison(contest.ours().name(), contest.theirs().name(), _ -> { });

@@ -7,8 +7,9 @@ import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.object.ObjectKey;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
@@ -26,7 +27,8 @@ final class Churn {
   final Histogram writes = new ConcurrentHistogram(DIGITS);
   final Histogram gets = new ConcurrentHistogram(DIGITS);
   final Histogram lists = new ConcurrentHistogram(DIGITS);
-  final AtomicInteger failures = new AtomicInteger();
+  /** The number of failed requests, by method and cause. */
+  final Map<String, Integer> failures = new ConcurrentSkipListMap<>();
 
   private final List<? extends Transport> clients;
   private final Time time;
@@ -60,11 +62,12 @@ final class Churn {
 
   private void send(Transport client, String method, String path, long due, Histogram times) {
     try {
-      if (client.send(new Transport.Request(method, path, "", new byte[0])).status() >= 300) {
-        failures.incrementAndGet();
+      int status = client.send(new Transport.Request(method, path, "", new byte[0])).status();
+      if (status >= 300) {
+        failures.merge(method + ": status " + status, 1, Integer::sum);
       }
-    } catch (Unreachable _) {
-      failures.incrementAndGet();
+    } catch (Unreachable failed) {
+      failures.merge(method + ": " + failed.getCause(), 1, Integer::sum);
     }
     times.recordValue(Math.max(0, time.monotonicNanos() - due));
   }

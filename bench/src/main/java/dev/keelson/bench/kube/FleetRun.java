@@ -145,7 +145,8 @@ final class FleetRun implements AutoCloseable {
     churn.run(pods.subList(0, replaced), pods.subList(replaced, pods.size()));
     results.accept("replacing: % of a core",
         (ProcReading.cpuNanosOf(plane.pids(0)) - cpu) / 1e7 / time.secondsSince(began));
-    results.accept("replacing: failed requests", churn.failures.get());
+    results.accept("replacing: failed requests", churn.failures.values().stream().mapToInt(count -> count).sum());
+    churn.failures.forEach((cause, count) -> plan.progress().accept("  %,d times %s".formatted(count, cause)));
     addPercentile("writes", churn.writes);
     addPercentile("gets", churn.gets);
     addPercentile("lists of a namespace", churn.lists);

@@ -56,6 +56,11 @@ public final class KubeApiserver implements ApiServers, AutoCloseable {
     return new Target(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)), store::usage, time);
   }
 
+  /** Writes an administrator's kubeconfig. */
+  public Path kubeconfig() throws IOException {
+    return files.writeKubeconfig(port, ApiServers.ADMIN);
+  }
+
   @Override
   public Path caFile() {
     return files.tls().authority();
