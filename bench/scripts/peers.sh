@@ -19,6 +19,7 @@ with_peers() {
   ! needs_load_program "$@" || add_load_program
   # Commands, such as growth, need neither etcd nor Kubernetes.
   if [[ " $* " == *' fleet '* ]]; then
+    need_kubectl >&2
     [[ $* =~ --side=(other|both) && " $*" != *' --against='* ]] || return 0
   else
     for word in "$@"; do [[ $word == --* && $word != --jmh ]] || return 0; done

@@ -7,6 +7,7 @@ import dev.keelson.bench.peer.KubeCluster;
 import dev.keelson.bench.peer.Memory;
 import dev.keelson.bench.peer.Pauses;
 import dev.keelson.bench.peer.ProcReading;
+import dev.keelson.bench.peer.Programs;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
@@ -72,6 +73,7 @@ final class FleetRun implements AutoCloseable {
     if (pauses.isPresent()) {
       results.accept("longest pause, s", pauses.get().longest().toNanos() / 1e9);
     }
+    listAsTable();
     results.accept("highest private MB", peakMemory() / 1e6);
     restart();
   }
@@ -154,6 +156,17 @@ final class FleetRun implements AutoCloseable {
     // A pod's start does not show a ReplicaSet that was late in creating it.
     results.accept("replacing: pods per second", starts.getTotalCount() / time.secondsSince(began));
     addPercentile("pod starts", starts);
+  }
+
+  private void listAsTable() throws IOException, InterruptedException {
+    long began = time.monotonicNanos();
+    var config = plane.kubeconfig(0);
+    long rows = Programs.run(List.of("kubectl", "--kubeconfig=" + config, "--cache-dir=" + config + ".cache",
+        "get", "pods", "-A", "--chunk-size=0", "--no-headers")).lines().count();
+    if (rows < created) {
+      throw new IOException("kubectl has listed %,d of %,d pods".formatted(rows, created));
+    }
+    results.accept("`kubectl get pods -A` without paging, s", time.secondsSince(began));
   }
 
   private void addPercentile(String what, Histogram nanos) {
