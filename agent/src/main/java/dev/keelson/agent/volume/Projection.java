@@ -9,7 +9,6 @@ import dev.keelson.agent.pod.environment.Source;
 import dev.keelson.agent.volume.files.Content;
 import dev.keelson.agent.volume.files.Ownership;
 import dev.keelson.orchestrator.object.ObjectKey;
-import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.types.core.v1.DownwardAPIVolumeFile;
 import dev.keelson.orchestrator.types.core.v1.KeyToPath;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -112,10 +111,7 @@ final class Projection {
   private String field(Pod pod, DownwardAPIVolumeFile item) throws ConfigFailure, InterruptedException {
     var resource = item.resourceFieldRef();
     if (resource.isPresent()) {
-      var name = resource.containerName();
-      var container = Containers.find(pod.spec(), name)
-          .orElseThrow(() -> new ConfigFailure("container " + name + " not found"));
-      return ResourceFields.value(pod, container, resource, node.allocatable());
+      return ResourceFields.value(pod, ResourceFields.container(pod, resource), resource, node.allocatable());
     }
     return PodFields.value(pod, item.fieldRef().fieldPath(), Addresses.UNKNOWN);
   }

@@ -1,5 +1,6 @@
 package dev.keelson.agent.pod.environment;
 
+import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.ResourceFieldSelector;
@@ -11,6 +12,12 @@ import java.util.Map;
 /** Resolves {@code resourceFieldRef}s to the container's requests and limits. */
 public final class ResourceFields {
   private ResourceFields() {}
+
+  /** Returns the container that the reference names. */
+  public static Container container(Pod pod, ResourceFieldSelector reference) throws ConfigFailure {
+    var name = reference.containerName();
+    return Containers.find(pod.spec(), name).orElseThrow(() -> new ConfigFailure("container " + name + " not found"));
+  }
 
   /**
    * Returns a request or limit in units of the reference's divisor, rounded up. Where a container has no limit, its

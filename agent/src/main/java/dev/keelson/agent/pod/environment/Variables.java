@@ -1,7 +1,6 @@
 package dev.keelson.agent.pod.environment;
 
 import dev.keelson.orchestrator.object.ObjectKey;
-import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.types.core.v1.EnvFromSource;
 import dev.keelson.orchestrator.types.core.v1.EnvVar;
@@ -41,9 +40,7 @@ record Variables(Pod pod, Container container, Addresses addresses, ReferencedOb
     }
     if (from.hasResourceFieldRef()) {
       var reference = from.resourceFieldRef();
-      var name = reference.containerName();
-      var named = name.isEmpty() ? container : Containers.find(pod.spec(), name)
-          .orElseThrow(() -> new ConfigFailure("container " + name + " not found"));
+      var named = reference.containerName().isEmpty() ? container : ResourceFields.container(pod, reference);
       return Optional.of(ResourceFields.value(pod, named, reference, allocatable));
     }
     if (from.hasFileKeyRef()) {
