@@ -1,6 +1,7 @@
 package dev.keelson.agent.offline;
 
 import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.object.SliceLabels;
 import dev.keelson.orchestrator.pod.TargetPort;
 import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -21,8 +22,6 @@ import java.util.stream.Stream;
  * selectors of Services, because a graceful shutdown removes the pods from the saved slices.
  */
 final class LocalEndpoints {
-  private static final String SERVICE_NAME = "kubernetes.io/service-name";
-
   private LocalEndpoints() {}
 
   /**
@@ -44,7 +43,7 @@ final class LocalEndpoints {
       }
     }
     for (var slice : saved) {
-      boolean local = servedHere.contains(new ObjectKey(slice.namespace(), slice.label(SERVICE_NAME)));
+      boolean local = servedHere.contains(new ObjectKey(slice.namespace(), slice.label(SliceLabels.SERVICE_NAME)));
       slices.add(slice.shallowCopy().setEndpoints(slice.endpoints().stream().filter(endpoint ->
           !endpoint.targetRef().kind().equals("Pod") || !(local || endpoint.nodeName().orElse("").equals(node)))
           .toList()));
@@ -79,7 +78,7 @@ final class LocalEndpoints {
     var slice = EndpointSlice.create().setAddressTypeText(family).setEndpoints(List.of(endpoint));
     // The name of a real slice has no capital letters.
     slice.editMetadata().setNamespace(service.namespace()).setName(service.name() + "-" + family + "-" + pod.uid())
-        .setLabels(Map.of(SERVICE_NAME, service.name()));
+        .setLabels(Map.of(SliceLabels.SERVICE_NAME, service.name()));
     for (var port : service.spec().ports()) {
       TargetPort.of(port, pod).ifPresent(number -> slice.editPorts()
           .add(EndpointPort.empty().setName(port.name()).setPort(number).setProtocolText(port.protocolText())));

@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.ObjectListener;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.object.SliceLabels;
 import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.util.List;
@@ -18,8 +19,6 @@ import java.util.random.RandomGenerator;
 
 /** Watches all services and their endpoint slices. Any thread may read; results are shared and must not be changed. */
 public final class ServiceCache implements AutoCloseable {
-  private static final String SERVICE_NAME = "kubernetes.io/service-name";
-
   private final TypedInformer<Service> services;
   private final TypedInformer<EndpointSlice> slices;
   private final Map<ObjectKey, Map<ObjectKey, EndpointSlice>> slicesOf = new ConcurrentHashMap<>();
@@ -89,7 +88,7 @@ public final class ServiceCache implements AutoCloseable {
   }
 
   private static ObjectKey serviceOf(EndpointSlice slice) {
-    return new ObjectKey(slice.namespace(), slice.label(SERVICE_NAME));
+    return new ObjectKey(slice.namespace(), slice.label(SliceLabels.SERVICE_NAME));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.bootstrap;
 
+import dev.keelson.orchestrator.object.SliceLabels;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
 import dev.keelson.orchestrator.types.core.v1.EndpointAddress;
@@ -100,7 +101,7 @@ public final class ServerEndpoints {
 
   private EndpointSlice slice(EndpointSlice slice, SortedSet<String> addresses) {
     slice.setAddressType(AddressType.IPV4);
-    setIdentity(slice).editLabels().put("kubernetes.io/service-name", "kubernetes");
+    setIdentity(slice).editLabels().put(SliceLabels.SERVICE_NAME, "kubernetes");
     slice.setEndpoints(addresses.stream().map(each -> Endpoint.empty().setAddresses(List.of(each))
         .setConditions(EndpointConditions.empty().setReady(true))).toList());
     // The ports of both groups have the same fields, and their views have the same name.

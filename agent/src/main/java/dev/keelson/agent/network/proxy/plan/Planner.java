@@ -3,6 +3,7 @@ package dev.keelson.agent.network.proxy.plan;
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.address.Protocols;
 import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.orchestrator.object.SliceLabels;
 import dev.keelson.orchestrator.types.core.v1.LoadBalancerIngress;
 import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.types.core.v1.ServiceAffinity;
@@ -27,8 +28,6 @@ import java.util.stream.Stream;
 public final class Planner {
   /** The label of services that another proxy handles. */
   private static final String OTHER_PROXY = "service.kubernetes.io/service-proxy-name";
-  private static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
-  private static final String SLICE_CONTROLLER = "endpointslice-controller.k8s.io";
 
   private static final int AFFINITY_SECONDS = 10_800;
   private static final int PORT_MAX = 65_535;
@@ -135,7 +134,7 @@ public final class Planner {
         continue;
       }
       // In other slices, readiness is their author's decision, and not the pod's.
-      var ready = slice.label(MANAGED_BY).equals(SLICE_CONTROLLER) ? readyHere : Set.<PodAddress>of();
+      var ready = slice.label(SliceLabels.MANAGED_BY).equals(SliceLabels.CONTROLLER) ? readyHere : Set.<PodAddress>of();
       for (var port : slice.ports()) {
         int number = port.port().orElse(0); // The API does not check the range of a slice's port.
         if (port.name().orElse("").equals(name.port()) && number > 0 && number <= PORT_MAX

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.controller.dns;
 
 import dev.keelson.orchestrator.object.KubeletNodes;
 import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.object.SliceLabels;
 import dev.keelson.orchestrator.types.core.v1.IPFamily;
 import dev.keelson.orchestrator.types.core.v1.LoadBalancerIngress;
 import dev.keelson.orchestrator.types.core.v1.Protocol;
@@ -52,8 +53,8 @@ final class NodeDnsService {
 
   static EndpointSlice slice(Service service, List<String> agents) {
     var metadata = newMetadata();
-    metadata.editLabels().put("kubernetes.io/service-name", KEY.name());
-    metadata.editLabels().put("endpointslice.kubernetes.io/managed-by", OWNER);
+    metadata.editLabels().put(SliceLabels.SERVICE_NAME, KEY.name());
+    metadata.editLabels().put(SliceLabels.MANAGED_BY, OWNER);
     metadata.editOwnerReferences()
         .add(OwnerReference.empty().setApiVersion("v1").setKind("Service").setName(KEY.name()).setUid(service.uid()));
     return EndpointSlice.empty().setMetadata(metadata)

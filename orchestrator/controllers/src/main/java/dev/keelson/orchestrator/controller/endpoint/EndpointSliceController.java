@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.controller.Sources;
 import dev.keelson.orchestrator.controller.UpdateBatcher;
 import dev.keelson.orchestrator.controller.endpoint.SlicePlan.Writes;
 import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.object.SliceLabels;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Service;
@@ -21,8 +22,6 @@ import java.util.stream.Stream;
 
 /** Maintains the EndpointSlices of services with a selector. Runs on ControlLoop workers. */
 public final class EndpointSliceController implements Controller {
-  static final String NAME = "endpointslice-controller.k8s.io";
-
   /** kube-controller-manager's --max-endpoints-per-slice. */
   private static final int ENDPOINTS_PER_SLICE_MAX = 100;
 
@@ -44,7 +43,8 @@ public final class EndpointSliceController implements Controller {
     this.batcher = new UpdateBatcher(context.clock());
     this.nodes = context.informers().of(Node.TYPE);
     this.hints = new ServiceHints(nodes::all, context.events());
-    this.slices = new SliceWriter(context.client(), context.informers().of(EndpointSlice.TYPE), context.clock(), NAME);
+    this.slices = new SliceWriter(context.client(), context.informers().of(EndpointSlice.TYPE), context.clock(),
+        SliceLabels.CONTROLLER);
   }
 
   @Override
@@ -100,7 +100,7 @@ public final class EndpointSliceController implements Controller {
   }
 
   private void syncSlices(ObjectKey key, Service service) {
-    var template = SliceTemplate.of(service, NAME, Backends.isHeadless(service));
+    var template = SliceTemplate.of(service, SliceLabels.CONTROLLER, Backends.isHeadless(service));
     var selected = Backends.selected(service, pods).stream().filter(pod -> hasNode(service, pod)).toList();
     var existing = slices.of(key);
     var families = Family.of(service);

@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.controller.endpoint;
 
 import dev.keelson.orchestrator.controller.pods.OwnerReferences;
+import dev.keelson.orchestrator.object.SliceLabels;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
@@ -16,16 +17,14 @@ import java.util.Set;
  * @param labels the labels of every slice
  */
 record SliceTemplate(ApiObject owner, Map<String, String> labels) {
-  static final String SERVICE_NAME = "kubernetes.io/service-name";
-  static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
   static final String HEADLESS = "service.kubernetes.io/headless";
-  private static final Set<String> RESERVED_LABELS = Set.of(SERVICE_NAME, MANAGED_BY, HEADLESS);
+  private static final Set<String> RESERVED_LABELS = Set.of(SliceLabels.SERVICE_NAME, SliceLabels.MANAGED_BY, HEADLESS);
 
   /** Combines the owner's labels with the controller's own. */
   static SliceTemplate of(ApiObject owner, String controller, boolean headless) {
     var labels = new LinkedHashMap<String, String>();
-    labels.put(MANAGED_BY, controller);
-    labels.put(SERVICE_NAME, owner.name());
+    labels.put(SliceLabels.MANAGED_BY, controller);
+    labels.put(SliceLabels.SERVICE_NAME, owner.name());
     for (var label : owner.metadata().labels().entrySet()) {
       if (!RESERVED_LABELS.contains(label.getKey())) {
         labels.put(label.getKey(), label.getValue());

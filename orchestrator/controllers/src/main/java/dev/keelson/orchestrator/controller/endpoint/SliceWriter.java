@@ -5,6 +5,7 @@ import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.controller.endpoint.SlicePlan.Writes;
 import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.object.SliceLabels;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.time.InstantSource;
@@ -28,15 +29,15 @@ final class SliceWriter {
   /** Returns the cached slices of a service, which may be stale unless {@link #isUpToDate}. */
   List<EndpointSlice> of(ObjectKey service) {
     return slices.labelled(service.namespace(),
-        Map.of(SliceTemplate.MANAGED_BY, controller, SliceTemplate.SERVICE_NAME, service.name()));
+        Map.of(SliceLabels.MANAGED_BY, controller, SliceLabels.SERVICE_NAME, service.name()));
   }
 
   boolean isManaged(EndpointSlice slice) {
-    return slice.label(SliceTemplate.MANAGED_BY).equals(controller);
+    return slice.label(SliceLabels.MANAGED_BY).equals(controller);
   }
 
   static String serviceName(EndpointSlice slice) {
-    return slice.label(SliceTemplate.SERVICE_NAME);
+    return slice.label(SliceLabels.SERVICE_NAME);
   }
 
   boolean isUpToDate(ObjectKey service) {

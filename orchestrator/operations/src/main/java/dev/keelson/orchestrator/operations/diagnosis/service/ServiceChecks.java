@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.operations.diagnosis.service;
 
+import dev.keelson.orchestrator.object.SliceLabels;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Check;
 import dev.keelson.orchestrator.operations.diagnosis.finding.ConsoleTab;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Facts;
@@ -56,7 +57,7 @@ public final class ServiceChecks {
 
   private static Optional<List<EndpointSlice>> slices(Service service, Facts facts) {
     return facts.select(EndpointSlice.TYPE, service.namespace(),
-        LabelSelector.ofLabels(Map.of("kubernetes.io/service-name", service.name())));
+        LabelSelector.ofLabels(Map.of(SliceLabels.SERVICE_NAME, service.name())));
   }
 
   /** The Deployments whose pods the Service selects, in their current or an earlier revision. */

@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.operations.diagnosis.service;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.object.SliceLabels;
 import dev.keelson.orchestrator.pod.Containers;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -39,7 +40,7 @@ public record ServiceFacts(Service service, Optional<List<Pod>> pods, Optional<L
   /** {@code client} has the user's permissions. */
   public static ServiceFacts read(ApiClient client, Service service, Optional<Pod> source) {
     var own = namespace(client, service.namespace());
-    var slices = new Selection(own.name(), "kubernetes.io/service-name=" + service.name(), "");
+    var slices = new Selection(own.name(), SliceLabels.SERVICE_NAME + "=" + service.name(), "");
     return new ServiceFacts(service,
         ifAllowed(() -> client.list(Pod.TYPE, Selection.of(own.name()), ServiceFacts::trim)),
         ifAllowed(() -> client.list(EndpointSlice.TYPE, slices)), own,
