@@ -155,8 +155,11 @@ public final class FailureDetector {
 
   /** Whether this is a follower whose leader has disconnected, and has not been silent for long enough to be down. */
   private boolean isOrphaned(MemberRole role, long now) {
-    return role instanceof MemberRole.Following(long _, long leader) && group.hasDisconnected(leader)
-        && silences.values().stream().anyMatch(watch -> silence(watch, now) < DOWN); // only the leader is watched
+    if (!(role instanceof MemberRole.Following(long _, long leader)) || !group.hasDisconnected(leader)) {
+      return false;
+    }
+    Silence watch = silences.get(leader);
+    return watch != null && silence(watch, now) < DOWN;
   }
 
   /** A member that was down or hung has failed rather than stalled. */

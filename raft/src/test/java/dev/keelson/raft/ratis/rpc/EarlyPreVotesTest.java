@@ -1,37 +1,26 @@
 package dev.keelson.raft.ratis.rpc;
 
+import static dev.keelson.raft.ratis.rpc.LoneServer.GROUP;
+import static dev.keelson.raft.ratis.rpc.LoneServer.requestFrom;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.LongStream;
-import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.protocol.RaftGroup;
-import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.statemachine.impl.BaseStateMachine;
-import org.apache.ratis.util.ProtoUtils;
-import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Member 1 follows member 2, and has just received entry 0 of term 2 from it. */
 final class EarlyPreVotesTest {
-  private static final RaftGroupId GROUP = RaftGroupId.randomId();
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
   @TempDir
@@ -48,7 +37,7 @@ final class EarlyPreVotesTest {
       long lastTerm, boolean preVote, boolean granted) throws IOException {
     var nanos = new AtomicLong();
     var votes = new EarlyPreVotes(id -> id == disconnected, nanos::get, ELECTION_TIMEOUT);
-    var request = RequestVoteRequestProto.newBuilder().setServerRequest(from(candidate)).setCandidateTerm(2)
+    var request = RequestVoteRequestProto.newBuilder().setServerRequest(requestFrom(candidate)).setCandidateTerm(2)
         .setCandidateLastEntry(TermIndex.valueOf(lastTerm, 0).toProto()).setPreVote(preVote).build();
     try (RaftServer server = follower()) {
       assertEquals(granted, votes.grant(server.getDivision(GROUP), request).isPresent(), name);
@@ -59,24 +48,10 @@ final class EarlyPreVotesTest {
   }
 
   private RaftServer follower() throws IOException {
-    var properties = new RaftProperties();
-    RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
-    properties.set("raft.rpc.type", MembershipVotesTest.NoTransport.class.getName());
-    RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.ONE_MINUTE);
-    RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.ONE_MINUTE.multiply(2));
-    var peers = LongStream.of(1, 2, 3).mapToObj(id -> RaftPeer.newBuilder().setId(MemberIds.of(id)).build()).toList();
-    RaftServer server = RaftServer.newBuilder().setServerId(MemberIds.of(1)).setGroup(RaftGroup.valueOf(GROUP, peers))
-        .setStateMachine(new BaseStateMachine()).setProperties(properties)
-        .setOption(RaftStorage.StartupOption.RECOVER).build();
-    server.start();
-    server.appendEntries(AppendEntriesRequestProto.newBuilder().setServerRequest(from(2)).setLeaderTerm(2)
+    RaftServer server = LoneServer.start(directory, 1, 2, 3);
+    server.appendEntries(AppendEntriesRequestProto.newBuilder().setServerRequest(requestFrom(2)).setLeaderTerm(2)
         .setLeaderCommit(-1).addEntries(LogEntryProto.newBuilder().setTerm(2).setIndex(0)
             .setMetadataEntry(MetadataProto.newBuilder().setCommitIndex(-1))).build());
     return server;
-  }
-
-  private static RaftRpcRequestProto.Builder from(long member) {
-    return RaftRpcRequestProto.newBuilder().setRequestorId(MemberIds.of(member).toByteString())
-        .setReplyId(MemberIds.of(1).toByteString()).setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(GROUP));
   }
 }
