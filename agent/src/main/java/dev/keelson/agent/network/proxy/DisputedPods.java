@@ -1,6 +1,7 @@
 package dev.keelson.agent.network.proxy;
 
 import dev.keelson.agent.network.proxy.plan.PodAddress;
+import dev.keelson.orchestrator.pod.ReadinessGates;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.util.HashMap;
@@ -35,10 +36,8 @@ public final class DisputedPods {
 
   /** Records a marked pod whose sandbox has outlived the previous agent. That agent's verdict holds until a report. */
   public synchronized void inherited(Pod pod) {
-    var status = pod.status();
-    if (status.isTrue("ContainersReady")
-        && pod.spec().readinessGates().stream().allMatch(gate -> status.isTrue(gate.conditionType()))) {
-      ready.put(pod.uid(), addresses(pod.uid(), status));
+    if (pod.status().isTrue("ContainersReady") && ReadinessGates.unmet(pod).isEmpty()) {
+      ready.put(pod.uid(), addresses(pod.uid(), pod.status()));
       marked(pod.uid());
     }
   }

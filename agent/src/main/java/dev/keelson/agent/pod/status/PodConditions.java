@@ -10,10 +10,10 @@ import dev.keelson.agent.pod.Stage.RecreatingSandbox;
 import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.spec.ContainerRole;
+import dev.keelson.orchestrator.pod.ReadinessGates;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodCondition;
 import dev.keelson.orchestrator.types.core.v1.PodPhase;
-import dev.keelson.orchestrator.types.core.v1.PodReadinessGate;
 import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -94,9 +94,7 @@ final class PodConditions {
       add("Ready", false, reason, message); // Unlike a deletion, an eviction is invisible to Services until it ends.
       return;
     }
-    var missing = pod.spec().readinessGates().stream()
-        .map(PodReadinessGate::conditionType)
-        .filter(type -> !pod.status().isTrue(type))
+    var missing = ReadinessGates.unmet(pod).stream()
         .map(type -> "corresponding condition of pod readiness gate \"" + type + "\" "
             + (pod.status().condition(type).isEmpty() ? "does not exist." : "is not true."))
         .collect(Collectors.joining(", "));

@@ -3,11 +3,11 @@ package dev.keelson.orchestrator.operations.diagnosis.workload;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Finding;
 import dev.keelson.orchestrator.operations.diagnosis.finding.Phrases;
 import dev.keelson.orchestrator.operations.diagnosis.finding.References;
+import dev.keelson.orchestrator.pod.ReadinessGates;
 import dev.keelson.orchestrator.types.core.v1.Event;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PodCondition;
 import dev.keelson.orchestrator.types.core.v1.PodPhase;
-import dev.keelson.orchestrator.types.core.v1.PodReadinessGate;
 
 /** Explains what a scheduled pod waits for, if none of its containers has failed. Always returns a finding. */
 final class Delays {
@@ -99,8 +99,7 @@ final class Delays {
 
   private static Finding unready(ExaminedPod pod) {
     var status = pod.pod().status();
-    return pod.pod().spec().readinessGates().stream().map(PodReadinessGate::conditionType)
-        .filter(gate -> !status.isTrue(gate)).findFirst()
+    return ReadinessGates.unmet(pod.pod()).stream().findFirst()
         .map(gate -> pod.specError("PodNotReady", "The pod waits for its readiness gate " + gate + ".",
             "Check the controller that should set this condition, or remove the gate"))
         .orElseGet(() -> pod.error("PodNotReady",
