@@ -57,10 +57,18 @@ final class ServicePlans {
   }
 
   void observe(Observations now) {
-    if (!now.equals(observed)) {
-      observed = now;
+    if (!now.unreachable().equals(observed.unreachable())) {
       due.addAll(plans.keySet());
+    } else if (!now.equals(observed)) {
+      var pods = now.podsChangedSince(observed);
+      plans.keySet().stream().filter(service -> hasEndpoint(service, pods)).forEach(due::add);
     }
+    observed = now;
+  }
+
+  private boolean hasEndpoint(ObjectKey service, Set<String> podUids) {
+    return services.slices(service).stream().flatMap(slice -> slice.endpoints().stream())
+        .anyMatch(endpoint -> podUids.contains(endpoint.targetRef().uid()));
   }
 
   /** Returns all changes since {@link #markWritten()}. The result is valid until the next call of either method. */

@@ -5,14 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.keelson.agent.network.proxy.plan.ClusterAddresses;
+import dev.keelson.agent.network.proxy.plan.Observations;
+import dev.keelson.agent.network.proxy.plan.PodAddress;
 import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.object.SliceLabels;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ServicePlansTest {
@@ -72,6 +76,28 @@ class ServicePlansTest {
       assertEquals(List.of(List.of(), List.of("10.99.0.1"), List.of()), external(book));
       silence.run();
     }
+  }
+
+  @Test
+  void a_disputed_pod_enters_and_leaves_the_plan_of_its_service() {
+    var api = new MemoryApi();
+    new SampleCluster().service("web", "{clusterIP: '10.96.1.1', ports: [{port: 80}]}")
+        .endpoint(8080, "10.244.1.2", "targetRef: {uid: 'u1'}, conditions: {ready: false}")
+        .managedBy(SliceLabels.CONTROLLER).put(api);
+    try (var services = ServiceCache.start(api, new Random(1))) {
+      services.synced().join();
+      var plans = plans(services);
+      var silence = services.listen(plans::markChanged);
+      until(plans, "web");
+      assertEquals(1, endpointsWith(plans, new PodAddress("u1", "10.244.1.2")));
+      assertEquals(0, endpointsWith(plans, new PodAddress("u2", "10.244.1.3")));
+      silence.run();
+    }
+  }
+
+  private static int endpointsWith(ServicePlans plans, PodAddress disputed) {
+    plans.observe(new Observations(Set.of(), Set.of(disputed)));
+    return PlanChange.flat(plans.recompute(SampleCluster.PLACE).services()).getFirst().everywhere().size();
   }
 
   @Test

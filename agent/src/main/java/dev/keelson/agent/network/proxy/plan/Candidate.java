@@ -29,7 +29,7 @@ record Candidate(
     return IpSyntax.parse(first).filter(address -> Family.of(address) == family)
         .map(address -> new Candidate(new ProxyEndpoint(IpSyntax.text(address), port, local),
             ready, serving && terminating,
-            !terminating && readyHere.contains(new PodAddress(endpoint.targetRef().uid(), first)),
+            local && !terminating && readyHere.contains(new PodAddress(endpoint.targetRef().uid(), first)),
             hints.forZones().stream().map(ForZone::name).toList(),
             hints.forNodes().stream().map(ForNode::name).toList()));
   }

@@ -2,6 +2,8 @@ package dev.keelson.agent.network.proxy.plan;
 
 import dev.keelson.agent.network.address.Network;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What this node knows about endpoints beyond their slices.
@@ -16,5 +18,12 @@ public record Observations(Set<Network> unreachable, Set<PodAddress> readyHere) 
   public Observations {
     unreachable = Set.copyOf(unreachable);
     readyHere = Set.copyOf(readyHere);
+  }
+
+  /** Returns the UIDs of the pods that have entered or left {@link #readyHere}. */
+  public Set<String> podsChangedSince(Observations before) {
+    return Stream.concat(readyHere.stream(), before.readyHere.stream())
+        .filter(pod -> readyHere.contains(pod) != before.readyHere.contains(pod))
+        .map(PodAddress::uid).collect(Collectors.toSet());
   }
 }
