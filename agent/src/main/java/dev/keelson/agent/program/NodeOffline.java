@@ -95,8 +95,10 @@ final class NodeOffline {
         .filter(uid -> inventory.sandbox(uid).isPresent()).collect(Collectors.toSet()), timeout);
     if (summary.isEmpty()) {
       awaitRegistered(heartbeats);
-      lostPods.markUnready(pod -> !MirrorPods.isMirror(pod) && inventory.sandbox(pod.uid()).isEmpty()).stream()
-          .filter(pod -> Report.isMarkedUnready(pod) && inventory.sandbox(pod.uid()).isPresent())
+      var pods = lostPods.listAll();
+      lostPods.markUnready(
+          pods.stream().filter(pod -> !MirrorPods.isMirror(pod) && inventory.sandbox(pod.uid()).isEmpty()).toList());
+      pods.stream().filter(pod -> Report.isMarkedUnready(pod) && inventory.sandbox(pod.uid()).isPresent())
           .forEach(disputed::inherited);
       reports.inherited().values().stream().filter(unsent -> inventory.sandbox(unsent.uid()).isPresent())
           .forEach(unsent -> disputed.reported(unsent.uid(), unsent.status())); // newer than the API's status

@@ -11,7 +11,6 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodCondition;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,19 +21,22 @@ import org.slf4j.LoggerFactory;
 public record LostPods(ApiClient client, String node, InstantSource clock) {
   private static final Logger LOG = LoggerFactory.getLogger(LostPods.class);
 
-  /**
-   * Sets no reason, like the node controller; see {@link Report#isMarkedUnready}. A failure is only logged.
-   *
-   * @return the node's pods as they were before; none after a failure
-   */
-  public List<Pod> markUnready(Predicate<Pod> isLost) {
+  /** Returns the node's pods, or none after a failure, which is only logged. */
+  public List<Pod> listAll() {
     try {
-      var pods = client.list(Pod.TYPE, Selection.ofFields("spec.nodeName=" + node));
-      pods.stream().filter(pod -> pod.status().isTrue("Ready") && isLost.test(pod)).forEach(this::mark);
-      return pods;
+      return client.list(Pod.TYPE, Selection.ofFields("spec.nodeName=" + node));
+    } catch (Refusal | Unreachable failed) {
+      LOG.warn("Failed to list the pods from before the agent's start: {}", failed.getMessage());
+      return List.of();
+    }
+  }
+
+  /** Sets no reason, like the node controller; see {@link Report#isMarkedUnready}. A failure is only logged. */
+  public void markUnready(List<Pod> lost) {
+    try {
+      lost.stream().filter(pod -> pod.status().isTrue("Ready")).forEach(this::mark);
     } catch (Refusal | Unreachable failed) {
       LOG.warn("Failed to mark the pods from before the boot as not ready: {}", failed.getMessage());
-      return List.of();
     }
   }
 

@@ -61,7 +61,7 @@ final class LostPodsTest {
     add("lost", "True");
     add("unready", "False");
     add("running", "True");
-    lost.markUnready(pod -> !pod.name().equals("running"));
+    lost.markUnready(lost.listAll().stream().filter(pod -> !pod.name().equals("running")).toList());
 
     assertEquals(Set.of("lost"), patches.keySet());
     assertTrue(patches.values().stream()
@@ -74,7 +74,7 @@ final class LostPodsTest {
     add("a", "True");
     add("b", "True");
     refusal = Optional.of(new Refusal(reason, "refused"));
-    lost.markUnready(_ -> true);
+    lost.markUnready(lost.listAll());
 
     assertEquals(attempts, patches.size());
   }
