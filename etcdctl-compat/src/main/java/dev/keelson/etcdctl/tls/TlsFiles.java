@@ -1,5 +1,6 @@
 package dev.keelson.etcdctl.tls;
 
+import dev.keelson.base.CipherOrder;
 import dev.keelson.base.PemText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -92,6 +93,7 @@ public record TlsFiles(String trusted, String certificate, String key, boolean u
           plain, serverName.isEmpty() ? host : serverName, port, true);
       var parameters = socket.getSSLParameters();
       parameters.setApplicationProtocols(protocols);
+      parameters.setCipherSuites(CipherOrder.fastestFirst(Stream.of(parameters.getCipherSuites())));
       if (!unverified) {
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
       }

@@ -1,6 +1,7 @@
 package dev.keelson.api.etcd.tls;
 
 import dev.keelson.api.etcd.config.TlsSettings;
+import dev.keelson.base.CipherOrder;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.raft.PeerTls;
 import dev.keelson.serving.http.tls.Tls;
@@ -87,6 +88,7 @@ public final class PortTls implements TlsEngines, PeerTls {
   public SSLEngine clientEngine(String host, int port) {
     var engine = clientContext.current().createSSLEngine(host, port);
     engine.setUseClientMode(true);
+    engine.setEnabledCipherSuites(CipherOrder.fastestFirst(Stream.of(engine.getEnabledCipherSuites())));
     restrict(engine);
     if (settings.selfSignedYears() == 0) {
       var parameters = engine.getSSLParameters();

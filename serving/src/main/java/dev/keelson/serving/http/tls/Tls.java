@@ -1,10 +1,10 @@
 package dev.keelson.serving.http.tls;
 
+import dev.keelson.base.CipherOrder;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.KeyManager;
@@ -39,9 +39,6 @@ public final class Tls implements TlsEngines {
       "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384",
       "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
       "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
-
-  /** Only code from C2 uses the CPU's instructions for AES. Without them, ChaCha20 is four times as fast. */
-  private static final boolean LACKS_C2 = System.getProperty("java.vm.info", "").contains("emulated-client");
 
   private final AtomicReference<SSLContext> context;
 
@@ -81,7 +78,8 @@ public final class Tls implements TlsEngines {
     var parameters = engine.getSSLParameters();
     parameters.setProtocols(PROTOCOLS);
     parameters.setCipherSuites(ciphers(engine));
-    parameters.setUseCipherSuitesOrder(true);
+    // With C2, all of the ciphers are fast, so the choice is left to the client, which may lack it.
+    parameters.setUseCipherSuitesOrder(CipherOrder.PREFERS_CHACHA20);
     engine.setSSLParameters(parameters);
     engine.setHandshakeApplicationProtocolSelector(
         (_, offered) -> ALPN_PROTOCOLS.stream().filter(offered::contains).findFirst().orElse(""));
@@ -91,8 +89,7 @@ public final class Tls implements TlsEngines {
   /** Returns the ciphers that java.security has not disabled, fastest first. */
   private static String[] ciphers(SSLEngine engine) {
     var supported = Arrays.asList(engine.getSupportedCipherSuites());
-    return CIPHERS.stream().filter(supported::contains)
-        .sorted(Comparator.comparing(cipher -> LACKS_C2 && !cipher.contains("CHACHA20"))).toArray(String[]::new);
+    return CipherOrder.fastestFirst(CIPHERS.stream().filter(supported::contains));
   }
 
   private static SSLContext contextOf(

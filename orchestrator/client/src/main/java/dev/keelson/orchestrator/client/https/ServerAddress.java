@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.client.https;
 
+import dev.keelson.base.CipherOrder;
 import dev.keelson.base.GoDialer;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -11,6 +12,7 @@ import java.net.http.HttpConnectTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -47,11 +49,12 @@ public final class ServerAddress {
   }
 
   public HttpClient.Builder client(SSLContext tls) {
+    var parameters = tls.getDefaultSSLParameters();
+    parameters.setCipherSuites(CipherOrder.fastestFirst(Stream.of(parameters.getCipherSuites())));
     var name = hostName();
     if (name.isEmpty()) {
-      return HttpClient.newBuilder().sslContext(tls);
+      return HttpClient.newBuilder().sslContext(tls).sslParameters(parameters);
     }
-    var parameters = tls.getDefaultSSLParameters();
     parameters.setServerNames(List.of(name.get()));
     return HttpClient.newBuilder().sslContext(new FixedPeerContext(tls, name.get().getAsciiName()))
         .sslParameters(parameters);
