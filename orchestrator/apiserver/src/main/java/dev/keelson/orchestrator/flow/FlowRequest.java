@@ -17,7 +17,7 @@ public record FlowRequest(Flow flow, User user, RequestInfo info, long bytes, lo
     return info.verb().equals("watch");
   }
 
-  boolean isHealthCheck() {
+  public boolean isHealthCheck() {
     return HEALTH_PATHS.contains(info.path());
   }
 

@@ -49,7 +49,7 @@ public final class ApiServer implements AutoCloseable {
   /** kube-apiserver's limit: twice the size of the largest object in etcd. */
   static final int BODY_BYTES_MAX = 3 << 20;
 
-  /** The limit on concurrent in-process requests: under a third of the default write limit. Others wait in order. */
+  /** The limit on concurrent in-process requests, which leaves room for other clients. Others wait in order. */
   private static final int LOCAL_IN_FLIGHT_MAX = 64;
 
   private final Semaphore localSlots = new Semaphore(LOCAL_IN_FLIGHT_MAX, true);

@@ -29,12 +29,13 @@ final class Deadlines implements AutoCloseable {
   /**
    * Runs the request on this thread. After the timeout, the client gets an error, and the thread is interrupted.
    *
+   * @param queued the part of the timeout that the request has spent in queues
    * @return whether it has timed out
    */
-  boolean run(ApiCall call, Runnable request) {
+  boolean run(ApiCall call, Duration queued, Runnable request) {
     var alarm = new Alarm(call, Thread.currentThread());
     long nanos = limit(call).toNanos();
-    var scheduled = timer.scheduleWithFixedDelay(alarm::fire, nanos, nanos, TimeUnit.NANOSECONDS);
+    var scheduled = timer.scheduleWithFixedDelay(alarm::fire, nanos - queued.toNanos(), nanos, TimeUnit.NANOSECONDS);
     try {
       request.run();
     } catch (RuntimeException failure) {

@@ -29,6 +29,7 @@ import dev.keelson.serving.metrics.Family;
 import dev.keelson.serving.metrics.Family.Kind;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -60,7 +61,7 @@ final class FlowControl {
     this.time = parts.add(new TimerThread());
     this.dispatcher = new Dispatcher(settings.seats(), time);
     this.pacer = new Pacer(Runtime.getRuntime().availableProcessors(), time);
-    this.inFlight = new InFlight(settings.readsMax(), settings.writesMax());
+    this.inFlight = new InFlight(settings, time);
     this.sizes = new ListSizes(catalog);
     this.reports = new FlowReports(dispatcher, pacer, time);
     if (settings.fairness()) {
@@ -94,7 +95,7 @@ final class FlowControl {
       if (watch) {
         request.run();
       } else {
-        inFlight.run(call.info(), true, request);
+        execute(call, inFlight.enter(call.info(), Duration.ZERO), request);
       }
       return;
     }
@@ -111,9 +112,20 @@ final class FlowControl {
         if (watch) {
           WatchStart.run(request, () -> List.of(seats, paced).forEach(Ticket::close));
         } else {
-          inFlight.run(call.info(), exempt, request);
+          execute(call, exempt && !local ? enterExempt(work, timeout) : Ticket.FREE, request);
         }
       }
+    }
+  }
+
+  private Ticket enterExempt(FlowRequest work, Duration timeout) {
+    return work.isHealthCheck() ? inFlight.enterHealthCheck() : inFlight.enter(work.info(), timeout);
+  }
+
+  private void execute(ApiCall call, Ticket ticket, Runnable request) {
+    try (ticket) {
+      await(ticket, call);
+      inFlight.run(call.info(), request);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.server;
 
+import dev.keelson.base.time.SystemTime;
 import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.call.WaitTimer;
 import dev.keelson.orchestrator.flow.Flow;
@@ -42,8 +43,9 @@ final class Traffic implements AutoCloseable {
     } else if (call.info().verb().equals("watch")) {
       queue(call, flow, () -> runLong(call, request));
     } else {
+      long arrived = SystemTime.CLOCK.monotonicNanos();
       queue(call, flow, () -> {
-        if (deadlines.run(call, request)) {
+        if (deadlines.run(call, Duration.ofNanos(SystemTime.CLOCK.monotonicNanos() - arrived), request)) {
           metrics.terminated(call.info(), 504);
         }
       });

@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.user.User;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,11 +32,13 @@ final class DeadlinesTest {
     return new ApiCall(http, RequestReader.read(http), User.ANONYMOUS, "id");
   }
 
-  @Test
-  void a_request_without_end_is_interrupted_and_its_client_reported() {
-    var http = FakeCall.get("/api/v1/pods?timeout=1ms");
+  @ParameterizedTest
+  @CsvSource({"1ms, PT0S", "60s, PT60S"})
+  @Timeout(30)
+  void a_request_without_end_is_interrupted_and_its_client_reported(String timeout, Duration queued) {
+    var http = FakeCall.get("/api/v1/pods?timeout=" + timeout);
     var call = call(http);
-    deadlines.run(call, () -> {
+    deadlines.run(call, queued, () -> {
       try {
         new CountDownLatch(1).await();
       } catch (InterruptedException late) {
@@ -50,9 +53,9 @@ final class DeadlinesTest {
   @Test
   void a_request_in_time_is_left_alone() {
     var http = FakeCall.get("/api/v1/pods?timeout=30s");
-    deadlines.run(call(http), () -> call(http).replyBytes(200, "text/plain", new byte[0]));
+    deadlines.run(call(http), Duration.ZERO, () -> call(http).replyBytes(200, "text/plain", new byte[0]));
     assertEquals(200, http.status());
-    assertThrows(Refusal.class, () -> deadlines.run(call(http), () -> {
+    assertThrows(Refusal.class, () -> deadlines.run(call(http), Duration.ZERO, () -> {
       throw Refusals.noSuchResource();
     }));
   }
@@ -63,7 +66,7 @@ final class DeadlinesTest {
   void an_answer_that_nobody_reads_is_broken_off() throws IOException {
     var call = call(FakeCall.get("/api/v1/pods?timeout=1ms"));
     var answer = call.stream(200, "application/json");
-    deadlines.run(call, () -> {
+    deadlines.run(call, Duration.ZERO, () -> {
       try (answer) {
         answer.write(new byte[1 << 20]);
       } catch (IOException broken) {
@@ -77,7 +80,7 @@ final class DeadlinesTest {
   @CsvSource({"soon,time: invalid duration \"soon\"", "30,time: missing unit in duration \"30\""})
   void what_is_no_duration_is_refused_in_gos_words(String timeout, String complaint) {
     var refusal = assertThrows(Refusal.class,
-        () -> deadlines.run(call(FakeCall.get("/api/v1/pods?timeout=" + timeout)), () -> { }));
+        () -> deadlines.run(call(FakeCall.get("/api/v1/pods?timeout=" + timeout)), Duration.ZERO, () -> { }));
     assertEquals("invalid timeout specified in the request URL - " + complaint, refusal.text());
   }
 }
