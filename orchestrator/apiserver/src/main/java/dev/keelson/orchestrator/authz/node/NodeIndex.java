@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.types.resource.v1.ResourceSlice;
 import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Indexes the objects that the pods of each node use. A watch updates it with pods, volumes, attachments and slices,
  * one at a time for each kind; any thread may read.
  *
- * <p>For each node and object, it contains the set of pods that use it. Volumes are linked to the claims that they are
- * bound to.
+ * <p>For each node and object, it counts the pods that use it. Volumes are linked to the claims that they are bound to.
  */
 public final class NodeIndex {
   private static final String MIRROR = "kubernetes.io/config.mirror";
@@ -27,7 +27,7 @@ public final class NodeIndex {
   private record Volume(Reference claim, Set<Reference> secrets) {}
 
   private final Map<String, PodUses> pods = new ConcurrentHashMap<>();
-  private final Map<String, Map<Reference, Set<String>>> users = new ConcurrentHashMap<>();
+  private final Map<String, Map<Reference, Integer>> users = new ConcurrentHashMap<>();
   private final Map<String, Volume> volumes = new ConcurrentHashMap<>();
   private final Map<Reference, Set<String>> volumesOfSecrets = new ConcurrentHashMap<>();
   private final Map<String, String> attachments = new ConcurrentHashMap<>();
@@ -46,15 +46,21 @@ public final class NodeIndex {
 
   private void replacePod(String key, @Nullable PodUses now) {
     var before = now == null ? pods.remove(key) : pods.put(key, now);
-    if (now != null && !now.equals(before)) {
-      var uses = users.computeIfAbsent(now.node, _ -> new ConcurrentHashMap<>());
-      now.uses.forEach(use -> add(uses, use, key));
+    if (Objects.equals(now, before)) {
+      return;
     }
-    if (before != null && !before.equals(now)) {
-      var kept = now != null && now.node.equals(before.node) ? now.uses : Set.<Reference>of();
-      var uses = users.getOrDefault(before.node, Map.of());
-      before.uses.stream().filter(use -> !kept.contains(use)).forEach(use -> drop(uses, use, key));
+    // In this order, a reader never misses an object that the pod keeps using.
+    if (now != null) {
+      count(now, 1);
     }
+    if (before != null) {
+      count(before, -1);
+    }
+  }
+
+  private void count(PodUses pod, int change) {
+    var counts = users.computeIfAbsent(pod.node, _ -> new ConcurrentHashMap<>());
+    pod.uses.forEach(use -> counts.merge(use, change, (count, _) -> count + change == 0 ? null : count + change));
   }
 
   public void putVolume(PersistentVolume volume) {
@@ -133,17 +139,16 @@ public final class NodeIndex {
 
   private static void add(Map<Reference, Set<String>> users, Reference use, String user) {
     users.compute(use, (_, others) -> {
-      Set<String> all = others == null ? new HashSet<>() : new HashSet<>(others);
+      Set<String> all = others == null ? ConcurrentHashMap.newKeySet() : others;
       all.add(user);
-      return Set.copyOf(all);
+      return all;
     });
   }
 
   private static void drop(Map<Reference, Set<String>> users, Reference use, String user) {
     users.computeIfPresent(use, (_, others) -> {
-      var left = new HashSet<>(others);
-      left.remove(user);
-      return left.isEmpty() ? null : Set.copyOf(left);
+      others.remove(user);
+      return others.isEmpty() ? null : others;
     });
   }
 
