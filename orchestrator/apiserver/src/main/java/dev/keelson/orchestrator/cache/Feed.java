@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -174,7 +175,7 @@ final class Feed implements AutoCloseable {
 
   /** Returns false if the revision was compacted before the last page was read. */
   private boolean list() throws InterruptedException {
-    var trees = new ArrayList<Object>();
+    var trees = Collections.synchronizedList(new ArrayList<Object>());
     Optional<CacheSnapshot> listed = pages.readAll(prefix, entry ->
         entry.parsed().filter(_ -> entry.length() <= Limits.TREE_HELD_BYTES_MAX).ifPresent(trees::add));
     if (listed.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.cache;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.cache.entry.Entries;
 import dev.keelson.orchestrator.cache.entry.Entry;
 import dev.keelson.orchestrator.cache.entry.EntryDecoder;
@@ -8,9 +9,11 @@ import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.storage.PageQuery;
 import dev.keelson.orchestrator.storage.PageResult;
 import dev.keelson.orchestrator.storage.Stored;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +21,9 @@ import org.slf4j.LoggerFactory;
 /** Reads objects page by page from the store. */
 final class StorePages {
   private static final Logger LOG = LoggerFactory.getLogger(StorePages.class);
+
+  /** Each holds a page in memory. */
+  private static final int DECODERS_MAX = Math.min(8, Runtime.getRuntime().availableProcessors());
 
   private final ObjectStore store;
   private final EntryDecoder decoder;
@@ -32,19 +38,31 @@ final class StorePages {
     return readAll(prefix, _ -> { });
   }
 
-  /** @param each gets each entry as soon as it is decoded */
+  /**
+   * Decodes pages on other threads while it reads the next, because decoding is most of a large cluster's start.
+   *
+   * @param each gets each entry as soon as it is decoded, on any thread
+   */
   Optional<CacheSnapshot> readAll(String prefix, Consumer<Entry> each) {
     var entries = new ArrayList<Entry>();
+    var decoding = new ArrayDeque<CompletableFuture<List<Entry>>>();
     PageQuery query = PageQuery.first(prefix, Limits.PAGE_ROWS);
     while (true) {
       if (!(store.page(query) instanceof PageResult.Page page)) {
         return Optional.empty();
       }
-      page.objects().forEach(object -> decodeOrSkip(object).ifPresent(each.andThen(entries::add)));
       long revision = query.revision() == 0 ? page.revision() : query.revision();
       if (!page.more()) {
+        var last = decodeOrSkip(page.objects(), each);
+        decoding.forEach(earlier -> entries.addAll(earlier.join()));
+        entries.addAll(last);
         return Optional.of(new CacheSnapshot(revision, Entries.of(entries)));
       }
+      if (decoding.size() == DECODERS_MAX) {
+        entries.addAll(decoding.remove().join());
+      }
+      decoding.add(CompletableFuture.supplyAsync(
+          () -> decodeOrSkip(page.objects(), each), task -> Threads.startPlatform("decode", task)));
       query = query.after(page).limit(nextPageSize(page));
     }
   }
@@ -83,9 +101,13 @@ final class StorePages {
 
   /** Decodes the objects, and logs and skips unreadable ones. */
   List<Entry> decodeOrSkip(List<Stored> objects) {
+    return decodeOrSkip(objects, _ -> { });
+  }
+
+  private List<Entry> decodeOrSkip(List<Stored> objects, Consumer<Entry> each) {
     var entries = new ArrayList<Entry>(objects.size());
     for (Stored object : objects) {
-      decodeOrSkip(object).ifPresent(entries::add);
+      decodeOrSkip(object).ifPresent(each.andThen(entries::add));
     }
     return entries;
   }
