@@ -119,6 +119,7 @@ public record TlsFiles(String trusted, String certificate, String key, boolean u
   }
 
   private SSLContext context() throws GeneralSecurityException, IOException {
+    CurvePreloader.begin();
     var context = SSLContext.getInstance("TLS");
     context.init(keys(), trust(), null);
     return context;
