@@ -1,6 +1,7 @@
 package dev.keelson.bench.kube;
 
 import dev.keelson.base.time.Time;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.bench.kube.FleetWorkload.Application;
 import dev.keelson.bench.peer.ControlPlane;
 import dev.keelson.bench.peer.KubeCluster;
@@ -9,12 +10,10 @@ import dev.keelson.bench.peer.Pauses;
 import dev.keelson.bench.peer.ProcReading;
 import dev.keelson.bench.peer.Programs;
 import dev.keelson.orchestrator.client.RestClient;
-import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.status.Refusals;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -49,6 +48,7 @@ final class FleetRun implements AutoCloseable {
   private final List<HttpsTransport> clients;
   private final PodCounter census;
   private final NodeWatches watches;
+  private final AgentWatches agents;
   private int creations;
   private int created;
   private long privateBytesMax;
@@ -62,6 +62,7 @@ final class FleetRun implements AutoCloseable {
     this.clients = IntStream.range(0, CLIENTS).mapToObj(i -> new HttpsTransport(config, "bench-" + i)).toList();
     this.census = new PodCounter(time, plan.progress());
     this.watches = new NodeWatches(config, plan.nodes(), census::changed);
+    this.agents = new AgentWatches(config);
   }
 
   void measure() throws IOException, InterruptedException {
@@ -143,10 +144,13 @@ final class FleetRun implements AutoCloseable {
     var starts = census.timeStarts();
     long cpu = ProcReading.cpuNanosOf(plane.pids(0));
     long began = time.monotonicNanos();
+    long received = agents.bytesPerAgent();
     var churn = new Churn(clients, time);
     churn.run(pods.subList(0, replaced), pods.subList(replaced, pods.size()));
     results.accept("replacing: % of a core",
         (ProcReading.cpuNanosOf(plane.pids(0)) - cpu) / 1e7 / time.secondsSince(began));
+    results.accept("replacing: kB per second to an agent",
+        (agents.bytesPerAgent() - received) / 1e3 / time.secondsSince(began));
     results.accept("replacing: failed requests", churn.failures.values().stream().mapToInt(count -> count).sum());
     churn.failures.forEach((cause, count) -> plan.progress().accept("  %,d times %s".formatted(count, cause)));
     addPercentile("writes", churn.writes);
@@ -176,37 +180,24 @@ final class FleetRun implements AutoCloseable {
   private void restart() throws IOException, InterruptedException {
     long began = time.monotonicNanos();
     plane.restart(0);
-    var client = new RestClient(clients.getFirst());
-    retry(began, () -> {
-      if (clients.getFirst().send(new Transport.Request("GET", "/readyz", "", new byte[0])).status() != 200) {
-        throw Refusals.unavailable("/readyz fails");
-      }
-    });
+    results.accept("restart to an open port, s", time.secondsSince(began));
+    Readyz.await(clients.getFirst(), time);
     results.accept("restart to ready, s", time.secondsSince(began));
     created += AFTER_RESTART.pods();
-    retry(began, () -> AFTER_RESTART.create(client));
+    // A restarted server is busy with all nodes at once.
+    var _ = Wait.atMost(STEP_TIMEOUT).every(BETWEEN_PROBES).on(time)
+        .retrying(failed -> failed instanceof Refusal || failed instanceof Unreachable, () -> {
+          AFTER_RESTART.create(new RestClient(clients.getFirst()));
+          return AFTER_RESTART;
+        });
     census.await(created, STEP_TIMEOUT);
     results.accept("restart to " + AFTER_RESTART.pods() + " new pods Running, s", time.secondsSince(began));
     results.accept("after the restart: private MB", Memory.of(plane.pids(0)).privateBytes() / 1e6);
   }
 
-  /** Retries the request, because a restarted server is busy with all nodes at once. */
-  private void retry(long restarted, Runnable request) throws IOException, InterruptedException {
-    while (true) {
-      try {
-        request.run();
-        return;
-      } catch (Refusal | Unreachable failed) {
-        if (time.secondsSince(restarted) > STEP_TIMEOUT.toSeconds()) {
-          throw new IOException("requests still fail " + STEP_TIMEOUT.toSeconds() + " s after the restart", failed);
-        }
-        time.pause(BETWEEN_PROBES);
-      }
-    }
-  }
-
   @Override
   public void close() {
+    agents.close();
     watches.close();
     clients.forEach(HttpsTransport::close);
   }

@@ -5,18 +5,13 @@ import dev.keelson.bench.peer.Cluster;
 import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.peer.KubeApiserver;
 import dev.keelson.bench.peer.KubeCluster;
-import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /** Measures the first start of a store and an API server, without Kubernetes' controller manager and scheduler. */
 public record ServerStarts(Contest contest) {
-  private static final Duration TIMEOUT = Duration.ofSeconds(90);
-  private static final Duration BETWEEN_PROBES = Duration.ofMillis(20);
-
   public void run() throws IOException, InterruptedException {
     var results = contest.controlPlaneComparison();
     var _ = seconds(contest.ours()); // warms up this JVM's client
@@ -50,12 +45,7 @@ public record ServerStarts(Contest contest) {
   private double secondsUntilReady(Path kubeconfig, long began) throws IOException, InterruptedException {
     var time = contest.time();
     try (var client = new HttpsTransport(Kubeconfig.read(kubeconfig), "bench")) {
-      while (client.send(new Transport.Request("GET", "/readyz", "", new byte[0])).status() != 200) {
-        if (time.secondsSince(began) > TIMEOUT.toSeconds()) {
-          throw new IOException("/readyz still fails after " + TIMEOUT.toSeconds() + " s");
-        }
-        time.pause(BETWEEN_PROBES);
-      }
+      Readyz.await(client, time);
       return time.secondsSince(began);
     }
   }
