@@ -2,7 +2,6 @@ package dev.keelson.orchestrator.flow;
 
 import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.user.User;
-import java.util.Set;
 
 /**
  * A request as flow control sees it.
@@ -11,14 +10,8 @@ import java.util.Set;
  * @param deadline the {@link FlowClock#nanos} at which it stops waiting
  */
 public record FlowRequest(Flow flow, User user, RequestInfo info, long bytes, long deadline) {
-  private static final Set<String> HEALTH_PATHS = Set.of("/healthz", "/livez", "/readyz");
-
   boolean isWatch() {
     return info.verb().equals("watch");
-  }
-
-  public boolean isHealthCheck() {
-    return HEALTH_PATHS.contains(info.path());
   }
 
   /** Reviews of tokens and permissions are sent as creates, but store nothing. */

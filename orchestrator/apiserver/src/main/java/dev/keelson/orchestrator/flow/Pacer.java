@@ -83,7 +83,7 @@ public final class Pacer {
 
   /** Admits, queues or rejects a request. {@code origin} distinguishes the programs that share a user. */
   public synchronized Ticket enter(FlowRequest work, int origin) {
-    if (work.isHealthCheck()) {
+    if (work.info().isHealthCheck()) {
       return Ticket.FREE; // A delay could get the server restarted, and a load balancer is no reason to pace others.
     }
     long now = time.nanos();
@@ -108,7 +108,7 @@ public final class Pacer {
 
   /** Records a request of a client that is never paced itself, so that busy clients are paced in its favour. */
   public synchronized void recordUnpaced(FlowRequest work) {
-    if (!work.isHealthCheck()) {
+    if (!work.info().isHealthCheck()) {
       recordQuiet(work, time.nanos());
     }
   }

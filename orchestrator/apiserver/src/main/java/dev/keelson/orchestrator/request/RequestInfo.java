@@ -13,11 +13,17 @@ import java.util.Set;
  */
 public record RequestInfo(String verb, String path, Optional<Target> target) {
   private static final Set<String> STREAMS = Set.of("exec", "attach", "portforward", "proxy", "log");
+  private static final Set<String> HEALTH_PATHS = Set.of("/healthz", "/livez", "/readyz");
 
   /** Whether this is a watch or a stream, whose duration the client decides. */
   public boolean isLongRunning() {
     return verb.equals("watch") || target.filter(each -> STREAMS.contains(each.subresource())).isPresent();
   }
+
+  public boolean isHealthCheck() {
+    return HEALTH_PATHS.contains(path);
+  }
+
   /**
    * The resource part of a path.
    *

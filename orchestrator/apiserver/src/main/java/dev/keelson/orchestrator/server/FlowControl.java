@@ -29,7 +29,6 @@ import dev.keelson.serving.metrics.Family;
 import dev.keelson.serving.metrics.Family.Kind;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -91,11 +90,14 @@ final class FlowControl {
   /** Runs a short request or a watch, or throws a refusal with status 429. */
   void run(ApiCall call, Flow flow, Runnable request) {
     boolean watch = call.info().verb().equals("watch");
+    // Clients in this process wait in LocalTransport instead.
+    boolean local = call.http() instanceof LocalCall;
     if (!settings.fairness()) {
       if (watch) {
         request.run();
       } else {
-        execute(call, inFlight.enter(call.info(), Duration.ZERO), request);
+        execute(call, local ? Ticket.FREE
+            : inFlight.enter(call.info(), call.user().isIn(Names.MASTERS), Deadlines.limit(call)), request);
       }
       return;
     }
@@ -103,8 +105,6 @@ final class FlowControl {
     var work = new FlowRequest(
         flow, call.user(), call.info(), sizes.bytes(call), time.nanos() + timeout.toNanos() / WAIT_DIVISOR);
     boolean exempt = dispatcher.isExempt(flow);
-    // Clients in this process wait in LocalTransport instead.
-    boolean local = call.http() instanceof LocalCall;
     try (var paced = local ? Ticket.FREE : pace(call, work, exempt)) {
       await(paced, call);
       try (var seats = local ? dispatcher.enterAtOnce(work) : dispatcher.enter(work)) {
@@ -112,14 +112,10 @@ final class FlowControl {
         if (watch) {
           WatchStart.run(request, () -> List.of(seats, paced).forEach(Ticket::close));
         } else {
-          execute(call, exempt && !local ? enterExempt(work, timeout) : Ticket.FREE, request);
+          execute(call, exempt && !local ? inFlight.enter(call.info(), true, timeout) : Ticket.FREE, request);
         }
       }
     }
-  }
-
-  private Ticket enterExempt(FlowRequest work, Duration timeout) {
-    return work.isHealthCheck() ? inFlight.enterHealthCheck() : inFlight.enter(work.info(), timeout);
   }
 
   private void execute(ApiCall call, Ticket ticket, Runnable request) {

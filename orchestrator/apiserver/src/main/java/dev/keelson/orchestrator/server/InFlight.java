@@ -21,40 +21,39 @@ final class InFlight {
 
   private static final Set<String> READS = Set.of("get", "list", "head");
 
-  private final Count reads;
-  private final Count writes;
+  private final Kind reads;
+  private final Kind writes;
   private final ConcurrencyLimit healthChecks;
 
-  private record Count(ConcurrencyLimit limit, LongAdder executing) {
-    Count(int max, long queueFactor, FlowClock time) {
-      this(new ConcurrencyLimit(max == 0 ? Integer.MAX_VALUE : max, max * queueFactor, time), new LongAdder());
+  /** Exempt requests have their own limit, so that those in its queue do not take every slot that becomes free. */
+  private record Kind(ConcurrencyLimit exempt, ConcurrencyLimit others, LongAdder executing) {
+    Kind(int max, FlowClock time) {
+      this(limit(max, max * QUEUE_FACTOR, time), limit(max, 0, time), new LongAdder());
     }
   }
 
-  /**
-   * With fairness, only exempt requests are limited here. Kubernetes never rejects those, so they wait. Without it,
-   * excess requests are rejected at once.
-   */
   InFlight(FlowSettings settings, FlowClock time) {
-    long queueFactor = settings.fairness() ? QUEUE_FACTOR : 0;
-    this.reads = new Count(settings.readsMax(), queueFactor, time);
-    this.writes = new Count(settings.writesMax(), queueFactor, time);
-    this.healthChecks = new Count(settings.readsMax(), 0, time).limit();
+    this.reads = new Kind(settings.readsMax(), time);
+    this.writes = new Kind(settings.writesMax(), time);
+    this.healthChecks = limit(settings.readsMax(), 0, time);
   }
 
-  /** Admits or rejects a health check. Behind other requests, it could get the server restarted. Thread-safe. */
-  Ticket enterHealthCheck() {
-    return healthChecks.enter(Duration.ZERO);
+  private static ConcurrencyLimit limit(int executingMax, long waitingMax, FlowClock time) {
+    return new ConcurrencyLimit(executingMax == 0 ? Integer.MAX_VALUE : executingMax, waitingMax, time);
   }
 
-  /** Admits, queues or rejects a request. Thread-safe. */
-  Ticket enter(RequestInfo info, Duration timeout) {
-    return count(info).limit().enter(timeout);
+  /**
+   * Admits, queues or rejects a request. Only exempt ones wait, because Kubernetes never rejects those. A health check
+   * behind other requests could get the server restarted. Thread-safe.
+   */
+  Ticket enter(RequestInfo info, boolean exempt, Duration timeout) {
+    var kind = kind(info);
+    return (info.isHealthCheck() ? healthChecks : exempt ? kind.exempt() : kind.others()).enter(timeout);
   }
 
   /** Counts a request while it runs. Thread-safe. */
   void run(RequestInfo info, Runnable request) {
-    var executing = count(info).executing();
+    var executing = kind(info).executing();
     executing.increment();
     try {
       request.run();
@@ -63,7 +62,7 @@ final class InFlight {
     }
   }
 
-  private Count count(RequestInfo info) {
+  private Kind kind(RequestInfo info) {
     return READS.contains(info.verb()) ? reads : writes;
   }
 

@@ -43,6 +43,7 @@ final class Traffic implements AutoCloseable {
     } else if (call.info().verb().equals("watch")) {
       queue(call, flow, () -> runLong(call, request));
     } else {
+      // WaitTimer is on the wall clock, whose steps must not time a request out.
       long arrived = SystemTime.CLOCK.monotonicNanos();
       queue(call, flow, () -> {
         if (deadlines.run(call, Duration.ofNanos(SystemTime.CLOCK.monotonicNanos() - arrived), request)) {
