@@ -3,6 +3,7 @@ package dev.keelson.agent.node;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.join.RestoreNotice;
 import dev.keelson.orchestrator.client.liveness.HeartbeatSchedule;
+import dev.keelson.orchestrator.object.NodeConditions;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.coordination.v1.Lease;
 import dev.keelson.orchestrator.types.core.v1.Node;
@@ -57,8 +58,7 @@ final class DuplicateNodeCheck {
   Verdict check(Node node, HeartbeatSchedule pace) {
     var before = firstSighting;
     firstSighting = Optional.empty(); // If the request fails, those of the other agent may fail too.
-    if (RestoreNotice.isUnclaimed(node)
-        || node.status().condition("Ready").filter(ready -> !ready.status().equals("Unknown")).isEmpty()) {
+    if (RestoreNotice.isUnclaimed(node) || !NodeConditions.isReporting(node)) {
       return Verdict.NONE;
     }
     var renewal = client.find(Lease.TYPE, new ObjectKey(NodeKeeper.LEASE_NAMESPACE, node.name()))

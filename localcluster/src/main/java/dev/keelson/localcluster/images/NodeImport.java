@@ -3,6 +3,7 @@ package dev.keelson.localcluster.images;
 import dev.keelson.orchestrator.client.files.FileCatalog;
 import dev.keelson.orchestrator.client.files.ImageReport;
 import dev.keelson.orchestrator.client.files.SharedImage;
+import dev.keelson.orchestrator.object.NodeConditions;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import java.util.Map;
 
@@ -30,7 +31,7 @@ record NodeImport(String node, State state, String cause) {
       return new NodeImport(node.name(), cause.isEmpty() ? State.IMPORTED : State.FAILED, cause);
     }
     // A node that is not Ready may be waiting for this very image, such as that of its network plugin.
-    boolean isUp = node.status().condition("Ready").filter(ready -> !ready.status().equals("Unknown")).isPresent();
+    boolean isUp = NodeConditions.isReporting(node);
     return new NodeImport(node.name(), !isUp ? State.DOWN : report.done() ? State.SILENT : State.IMPORTING, "");
   }
 

@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.liveness.HeartbeatSchedule;
+import dev.keelson.orchestrator.object.NodeConditions;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -104,8 +105,7 @@ final class Drain {
       lastRenewal = renewal;
       lastChange = now;
     }
-    boolean unknown = client.find(Node.TYPE, ObjectKey.of(node)).flatMap(object -> object.status().condition("Ready"))
-        .filter(ready -> !ready.status().equals("Unknown")).isEmpty();
+    boolean unknown = client.find(Node.TYPE, ObjectKey.of(node)).filter(NodeConditions::isReporting).isEmpty();
     return unknown || now.isAfter(lastChange.plus(renewalTimeout))
         || (isMemberDown && !renewal.isEmpty() && now.isAfter(Instant.parse(renewal).plus(renewalTimeout)));
   }

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.table;
 
+import dev.keelson.orchestrator.pod.ReadinessGates;
 import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodIP;
@@ -33,7 +34,6 @@ public final class PodColumns {
     if (gates.isEmpty()) {
       return Cells.NONE;
     }
-    var passed = gates.stream().filter(gate -> pod.status().isTrue(gate.conditionType())).count();
-    return passed + "/" + gates.size();
+    return (gates.size() - ReadinessGates.unmet(pod).size()) + "/" + gates.size();
   }
 }
