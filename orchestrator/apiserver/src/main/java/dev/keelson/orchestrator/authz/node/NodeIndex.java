@@ -84,13 +84,13 @@ public final class NodeIndex {
     }
     volumes.put(volume.name(), new Volume(new Reference("persistentvolumeclaims",
         claim.namespace(), claim.name()), secrets));
-    secrets.forEach(secret -> add(volumesOfSecrets, secret, volume.name()));
+    secrets.forEach(secret -> link(secret, volume.name()));
   }
 
   public void removeVolume(PersistentVolume volume) {
     var before = volumes.remove(volume.name());
     if (before != null) {
-      before.secrets.forEach(secret -> drop(volumesOfSecrets, secret, volume.name()));
+      before.secrets.forEach(secret -> unlink(secret, volume.name()));
     }
   }
 
@@ -137,18 +137,14 @@ public final class NodeIndex {
     return users.getOrDefault(node, Map.of()).containsKey(object);
   }
 
-  private static void add(Map<Reference, Set<String>> users, Reference use, String user) {
-    users.compute(use, (_, others) -> {
-      Set<String> all = others == null ? ConcurrentHashMap.newKeySet() : others;
-      all.add(user);
-      return all;
-    });
+  private void link(Reference secret, String volume) {
+    volumesOfSecrets.computeIfAbsent(secret, _ -> ConcurrentHashMap.newKeySet()).add(volume);
   }
 
-  private static void drop(Map<Reference, Set<String>> users, Reference use, String user) {
-    users.computeIfPresent(use, (_, others) -> {
-      others.remove(user);
-      return others.isEmpty() ? null : others;
+  private void unlink(Reference secret, String volume) {
+    volumesOfSecrets.computeIfPresent(secret, (_, names) -> {
+      names.remove(volume);
+      return names.isEmpty() ? null : names;
     });
   }
 
