@@ -79,7 +79,7 @@ public final class Tls implements TlsEngines {
     parameters.setProtocols(PROTOCOLS);
     parameters.setCipherSuites(ciphers(engine));
     // With C2, all of the ciphers are fast, so the choice is left to the client, which may lack it.
-    parameters.setUseCipherSuitesOrder(CipherOrder.PREFERS_CHACHA20);
+    parameters.setUseCipherSuitesOrder(CipherOrder.LACKS_C2);
     engine.setSSLParameters(parameters);
     engine.setHandshakeApplicationProtocolSelector(
         (_, offered) -> ALPN_PROTOCOLS.stream().filter(offered::contains).findFirst().orElse(""));
