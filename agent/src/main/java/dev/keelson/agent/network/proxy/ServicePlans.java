@@ -61,14 +61,9 @@ final class ServicePlans {
       due.addAll(plans.keySet());
     } else if (!now.equals(observed)) {
       var pods = now.podsChangedSince(observed);
-      plans.keySet().stream().filter(service -> hasEndpoint(service, pods)).forEach(due::add);
+      plans.keySet().stream().filter(service -> services.hasEndpoint(service, pods)).forEach(due::add);
     }
     observed = now;
-  }
-
-  private boolean hasEndpoint(ObjectKey service, Set<String> podUids) {
-    return services.slices(service).stream().flatMap(slice -> slice.endpoints().stream())
-        .anyMatch(endpoint -> podUids.contains(endpoint.targetRef().uid()));
   }
 
   /** Returns all changes since {@link #markWritten()}. The result is valid until the next call of either method. */

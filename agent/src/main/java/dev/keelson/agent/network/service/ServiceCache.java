@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.types.discovery.v1.EndpointSlice;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -65,6 +66,12 @@ public final class ServiceCache implements AutoCloseable {
   public List<EndpointSlice> slices(ObjectKey service) {
     return slicesOf.getOrDefault(service, Map.of()).entrySet().stream()
         .sorted(Map.Entry.comparingByKey()).map(Map.Entry::getValue).toList();
+  }
+
+  /** Whether one of these pods is an endpoint of the service. */
+  public boolean hasEndpoint(ObjectKey service, Set<String> podUids) {
+    return slicesOf.getOrDefault(service, Map.of()).values().stream().flatMap(slice -> slice.endpoints().stream())
+        .anyMatch(endpoint -> podUids.contains(endpoint.targetRef().uid()));
   }
 
   private void onSliceChange(Optional<EndpointSlice> before, Optional<EndpointSlice> after) {
