@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 
 /**
  * Watches all Nodes, Services and EndpointSlices for some nodes, as their real agents would. It discards the events,
@@ -25,8 +26,10 @@ final class AgentWatches implements AutoCloseable {
   private final List<HttpsTransport> connections = new ArrayList<>();
   private final List<Worker> workers = new ArrayList<>();
   private final LongAdder receivedBytes = new LongAdder();
+  private final Consumer<String> progress;
 
-  AgentWatches(Kubeconfig server) {
+  AgentWatches(Kubeconfig server, Consumer<String> progress) {
+    this.progress = progress;
     for (int agent = 0; agent < AGENTS; agent++) {
       var connection = new HttpsTransport(server, "kubelet");
       connections.add(connection);
@@ -37,10 +40,17 @@ final class AgentWatches implements AutoCloseable {
 
   /** Without a resource version, a watch begins with all objects, like an agent's list. */
   private void watch(Transport connection, String resource) {
-    try (var events = connection.open(new Transport.Request("GET", resource + "?watch=true", "", new byte[0])).body()) {
-      var buffer = new byte[16 << 10];
-      for (int count = events.read(buffer); count >= 0; count = events.read(buffer)) {
-        receivedBytes.add(count);
+    try {
+      var response = connection.open(new Transport.Request("GET", resource + "?watch=true", "", new byte[0]));
+      try (var events = response.body()) {
+        if (response.status() != 200) {
+          progress.accept("  a watch of %s got status %d".formatted(resource, response.status()));
+          return;
+        }
+        var buffer = new byte[16 << 10];
+        for (int count = events.read(buffer); count >= 0; count = events.read(buffer)) {
+          receivedBytes.add(count);
+        }
       }
     } catch (IOException | Unreachable _) {
       // The server is restarting.

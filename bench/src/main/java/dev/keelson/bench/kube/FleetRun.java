@@ -62,7 +62,7 @@ final class FleetRun implements AutoCloseable {
     this.clients = IntStream.range(0, CLIENTS).mapToObj(i -> new HttpsTransport(config, "bench-" + i)).toList();
     this.census = new PodCounter(time, plan.progress());
     this.watches = new NodeWatches(config, plan.nodes(), census::changed);
-    this.agents = new AgentWatches(config);
+    this.agents = new AgentWatches(config, plan.progress());
   }
 
   void measure() throws IOException, InterruptedException {
@@ -181,7 +181,7 @@ final class FleetRun implements AutoCloseable {
     long began = time.monotonicNanos();
     plane.restart(0);
     results.accept("restart to an open port, s", time.secondsSince(began));
-    Readyz.await(clients.getFirst(), time);
+    Readyz.await(clients.getFirst(), STEP_TIMEOUT, time);
     results.accept("restart to ready, s", time.secondsSince(began));
     created += AFTER_RESTART.pods();
     // A restarted server is busy with all nodes at once.

@@ -9,14 +9,13 @@ import java.time.Duration;
 
 /** Waits until a server's {@code /readyz} succeeds. */
 final class Readyz {
-  private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final Duration BETWEEN_PROBES = Duration.ofMillis(20);
 
   private Readyz() {}
 
-  static void await(Transport client, Time time) throws IOException, InterruptedException {
-    if (!Wait.atMost(TIMEOUT).every(BETWEEN_PROBES).on(time).until(() -> succeeds(client))) {
-      throw new IOException("/readyz still fails after " + TIMEOUT.toSeconds() + " s");
+  static void await(Transport client, Duration timeout, Time time) throws IOException, InterruptedException {
+    if (!Wait.atMost(timeout).every(BETWEEN_PROBES).on(time).until(() -> succeeds(client))) {
+      throw new IOException("/readyz still fails after " + timeout.toSeconds() + " s");
     }
   }
 

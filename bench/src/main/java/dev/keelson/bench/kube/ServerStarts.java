@@ -9,9 +9,12 @@ import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** Measures the first start of a store and an API server, without Kubernetes' controller manager and scheduler. */
 public record ServerStarts(Contest contest) {
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
   public void run() throws IOException, InterruptedException {
     var results = contest.controlPlaneComparison();
     var _ = seconds(contest.ours()); // warms up this JVM's client
@@ -45,7 +48,7 @@ public record ServerStarts(Contest contest) {
   private double secondsUntilReady(Path kubeconfig, long began) throws IOException, InterruptedException {
     var time = contest.time();
     try (var client = new HttpsTransport(Kubeconfig.read(kubeconfig), "bench")) {
-      Readyz.await(client, time);
+      Readyz.await(client, TIMEOUT, time);
       return time.secondsSince(began);
     }
   }
