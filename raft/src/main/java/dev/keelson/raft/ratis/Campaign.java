@@ -1,7 +1,7 @@
 package dev.keelson.raft.ratis;
 
 import dev.keelson.raft.ratis.internal.RatisInternals;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.FollowerInfoProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -24,8 +24,9 @@ final class Campaign {
   }
 
   /** Waits for no timeout. A follower that has voted meanwhile has no leader, and so leaves that election alone. */
-  static void replace(RaftServer.Division division, RaftPeerId leader, BooleanSupplier supportsCandidate) {
-    startIf(division, _ -> leader.equals(division.getInfo().getLeaderId()) && !supportsCandidate.getAsBoolean());
+  static void replace(RaftServer.Division division, RaftPeerId leader, LongPredicate supportsCandidateInTerm) {
+    startIf(division, _ -> leader.equals(division.getInfo().getLeaderId())
+        && !supportsCandidateInTerm.test(division.getInfo().getCurrentTerm()));
   }
 
   private static void startIf(RaftServer.Division division, Predicate<FollowerInfoProto> isDue) {

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -185,8 +185,8 @@ final class RatisNode implements AutoCloseable {
     Campaign.start(division);
   }
 
-  void replace(long leaderId, BooleanSupplier supportsCandidate) {
-    Campaign.replace(division, MemberIds.of(leaderId), supportsCandidate);
+  void replace(long leaderId, LongPredicate supportsCandidateInTerm) {
+    Campaign.replace(division, MemberIds.of(leaderId), supportsCandidateInTerm);
   }
 
   Configuration configuration() {

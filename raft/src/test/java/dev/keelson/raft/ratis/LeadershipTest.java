@@ -106,6 +106,21 @@ final class LeadershipTest {
     }
   }
 
+  /** The first election's supporters would hold back for half a timeout, which is longer than the test's patience. */
+  @Test
+  void a_second_leader_that_exits_is_replaced_as_soon_as_the_first() throws Exception {
+    try (TestCluster cluster = TestCluster.of(5, directory, PATIENCE.multipliedBy(4), 100_000)) {
+      for (String value : List.of("first", "second")) {
+        TestCluster.Running old = cluster.leader();
+        cluster.putOnAll(old, "k", value);
+        cluster.network.cut(old.id());
+        cluster.stop(old.id());
+      }
+      put(cluster.follower(), "k", "third");
+      cluster.awaitSame(3);
+    }
+  }
+
   @Test
   void the_leader_reports_a_member_that_has_stopped_until_it_is_back() throws Exception {
     try (TestCluster cluster = TestCluster.hasty(3, directory)) {

@@ -20,18 +20,25 @@ public final class EarlyPreVotes {
   private final LongPredicate hasDisconnected;
   private final Time time;
   private final long supportNanos;
-  private volatile long supportEndNanos;
+  private volatile Support support;
+
+  /** The last pre-vote that was granted early, while this member was in {@code term}. */
+  private record Support(long term, long endNanos) {}
 
   public EarlyPreVotes(LongPredicate hasDisconnected, Time time, Duration electionTimeout) {
     this.hasDisconnected = hasDisconnected;
     this.time = time;
     this.supportNanos = electionTimeout.toNanos() / 2;
-    this.supportEndNanos = time.monotonicNanos();
+    this.support = new Support(0, time.monotonicNanos());
   }
 
-  /** Whether a candidate has had a pre-vote so recently that an election of this member's own would split the vote. */
-  public boolean supportsCandidate() {
-    return supportEndNanos - time.monotonicNanos() > 0;
+  /**
+   * Whether a candidate has had a pre-vote so recently that an election of this member's own would split the vote.
+   * That ends with the term, because the next leader can exit too.
+   */
+  public boolean supportsCandidate(long term) {
+    Support last = support;
+    return last.term() == term && last.endNanos() - time.monotonicNanos() > 0;
   }
 
   /** Returns empty for a request that the usual rules must decide. */
@@ -47,7 +54,7 @@ public final class EarlyPreVotes {
       }
       Optional<TermIndex> last = VoteReplies.lastEntryIfCovered(self, request);
       if (last.isPresent()) {
-        supportEndNanos = time.monotonicNanos() + supportNanos;
+        support = new Support(info.getCurrentTerm(), time.monotonicNanos() + supportNanos);
       }
       return last.map(entry -> VoteReplies.granted(self, request, entry));
     }

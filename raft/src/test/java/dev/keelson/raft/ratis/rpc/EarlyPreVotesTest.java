@@ -42,9 +42,10 @@ final class EarlyPreVotesTest {
     try (RaftServer server = follower()) {
       assertEquals(granted, votes.grant(server.getDivision(GROUP), request).isPresent(), name);
     }
-    assertEquals(granted, votes.supportsCandidate());
+    assertEquals(granted, votes.supportsCandidate(2));
+    assertFalse(votes.supportsCandidate(3), "the election is over");
     nanos.addAndGet(ELECTION_TIMEOUT.toNanos() / 2);
-    assertFalse(votes.supportsCandidate(), "the candidate has had its time");
+    assertFalse(votes.supportsCandidate(2), "the candidate has had its time");
   }
 
   private RaftServer follower() throws IOException {
