@@ -64,7 +64,8 @@ final class ScaleEndpoint {
     });
     var scale = scaleOf(served, object);
     call.reply(200, ResponseFormat.ofBuiltIn(call.http()).form() == Form.TABLE
-        ? CoreColumns.SCALE.table(Scale.of(scale).metadata().json(), List.of(scale), Include.METADATA, clock.instant())
+        ? CoreColumns.SCALE.table(Scale.of(scale).metadata().json(), List.of(scale), Include.of(call.query()),
+            clock.instant())
         : scale);
   }
 

@@ -15,7 +15,6 @@ import dev.keelson.orchestrator.endpoint.output.Presenter;
 import dev.keelson.orchestrator.endpoint.served.Selections;
 import dev.keelson.orchestrator.endpoint.served.ServedVersion;
 import dev.keelson.orchestrator.flow.WatchStart;
-import dev.keelson.orchestrator.request.ResponseFormat;
 import dev.keelson.orchestrator.request.ResponseFormat.Form;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -50,7 +49,7 @@ final class WatchEndpoint implements Endpoint {
   }
 
   private void stream(ApiCall call, ServedVersion served) throws InterruptedException {
-    var acceptance = served.resource().isCustom() ? ResponseFormat.ofCustomWatch(call.http()) : served.acceptance(call);
+    var acceptance = served.watchAcceptance(call);
     var form = EventEncoding.of(acceptance, served);
     var query = ListOptions.watch(call.query(), random);
     try (var watch = served.cache().watch(query, Selections.of(call, served))) {

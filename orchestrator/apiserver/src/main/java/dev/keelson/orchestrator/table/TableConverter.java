@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.request.Query;
+import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceColumnDefinition;
 import java.time.Instant;
@@ -19,7 +21,19 @@ public final class TableConverter {
   public enum Include {
     NONE,
     METADATA,
-    OBJECT
+    OBJECT;
+
+    /** Reads the query parameter, which may be absent, or throws a refusal with status 400. */
+    public static Include of(Query query) {
+      var includeObject = query.text("includeObject");
+      return switch (includeObject) {
+        case "None" -> NONE;
+        case "Metadata", "" -> METADATA;
+        case "Object" -> OBJECT;
+        default -> throw Refusals.badRequest("Unable to convert to Table as requested: includeObject: Invalid value: \""
+            + includeObject + "\": must be 'Metadata', 'Object', 'None', or empty");
+      };
+    }
   }
 
   private final Columns<?> columns;

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.orchestrator.client.ResourceType;
+import dev.keelson.orchestrator.client.ResourceTypes;
 import dev.keelson.orchestrator.fixture.Yaml;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,30 @@ final class StreamedTablesLiveTest {
       }
       assertEquals(COUNT, get(callers, "", "Table", true).path("rows").size());
       assertEquals(1, get(callers, "limit=1", "Table", false).path("rows").size());
+    }
+  }
+
+  @Test
+  void an_unknown_include_object_is_rejected_before_anything_happens(@TempDir Path directory) throws Exception {
+    try (var api = LiveApi.start(directory)) {
+      var callers = new Callers(api);
+      var role = "{\"metadata\": {\"name\": \"unwanted\"}}".getBytes(StandardCharsets.UTF_8);
+      var table = "application/json;g=meta.k8s.io;v=v1;as=Table";
+      var bad = ROLES + "includeObject=Bad";
+      api.admin().create(ResourceTypes.DEPLOYMENTS, "default", Yaml.object("""
+          {metadata: {name: web}, spec: {selector: {matchLabels: {app: web}},
+            template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: web}]}}}}"""));
+      var scale = "/apis/apps/v1/namespaces/default/deployments/web/scale?includeObject=Bad";
+      for (var response : List.of(callers.ask("GET", bad, table, "application/json", new byte[0]),
+          callers.ask("GET", bad + "&watch=true", table, "application/json", new byte[0]),
+          callers.ask("GET", scale, table, "application/json", new byte[0]),
+          callers.ask("POST", bad, table, "application/json", role))) {
+        try (var body = response.body()) {
+          assertEquals(400, response.statusCode());
+          assertTrue(JSON.readTree(body).path("message").asText().endsWith("'Object', 'None', or empty"));
+        }
+      }
+      assertEquals(0, get(callers, "includeObject=Metadata", "Table", false).path("rows").size());
     }
   }
 

@@ -112,7 +112,7 @@ public final class Presenter {
       return entry -> PartialMetadata.of(entry.tree());
     }
     var tables = tables(served.resource());
-    var include = include(call);
+    var include = Include.of(call.query());
     var now = clock.instant();
     return entry -> tables.row(entry.tree(), include, now);
   }
@@ -155,15 +155,7 @@ public final class Presenter {
   }
 
   private ObjectNode table(ApiCall call, ServedVersion served, List<ObjectNode> objects, JsonNode metadata) {
-    return tables(served.resource()).table(metadata, objects, include(call), clock.instant());
-  }
-
-  private static Include include(ApiCall call) {
-    return switch (call.query().text("includeObject")) {
-      case "None" -> Include.NONE;
-      case "Object" -> Include.OBJECT;
-      default -> Include.METADATA;
-    };
+    return tables(served.resource()).table(metadata, objects, Include.of(call.query()), clock.instant());
   }
 
   private static TableConverter tables(Resource resource) {
