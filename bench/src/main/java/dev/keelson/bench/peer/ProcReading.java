@@ -2,6 +2,7 @@ package dev.keelson.bench.peer;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -36,7 +37,11 @@ public record ProcReading(long cpuNanos, long compilerNanos, long pssBytes) {
   public static long cpuNanosOf(List<Long> pids) throws IOException {
     long sum = 0;
     for (long pid : pids) {
-      sum += ThreadReading.cpuNanos(Path.of("/proc", Long.toString(pid)));
+      try {
+        sum += ThreadReading.cpuNanos(Path.of("/proc", Long.toString(pid)));
+      } catch (NoSuchFileException gone) {
+        throw new IOException("process " + pid + " is gone", gone);
+      }
     }
     return sum;
   }
