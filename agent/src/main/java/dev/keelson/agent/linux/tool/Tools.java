@@ -1,5 +1,7 @@
 package dev.keelson.agent.linux.tool;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.NetworkNamespace;
 import dev.keelson.base.worker.Threads;
 import java.io.IOException;
@@ -22,6 +24,10 @@ public final class Tools {
   private static final int OUTPUT_CHARS_MAX = 600;
   /** Long, because the rules of a large cluster can take minutes on a busy machine. */
   private static final int TIMEOUT_MINUTES = 5;
+  /** {@code ip} prints this, and still succeeds, if something has changed while the kernel was listing it. */
+  private static final String INTERRUPTED_DUMP = "Dump was interrupted";
+  private static final int DUMPS_MAX = 10;
+  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final List<String> prefix;
   private final Duration timeout;
@@ -70,6 +76,17 @@ public final class Tools {
   /** Runs a program and returns its output. A program that does not finish in time is killed, and counts as failed. */
   public String run(String... command) throws ToolFailure, InterruptedException {
     return runWithInput("", command);
+  }
+
+  /** Runs a program that only lists something as JSON. An interrupted listing may lack entries, so it is repeated. */
+  public JsonNode readJson(String... command) throws IOException, InterruptedException {
+    for (int dump = 0; dump < DUMPS_MAX; dump++) {
+      var output = run(command);
+      if (!output.contains(INTERRUPTED_DUMP)) {
+        return JSON.readTree(output);
+      }
+    }
+    throw new IOException(String.join(" ", command) + " was interrupted by changes " + DUMPS_MAX + " times");
   }
 
   /** Like {@link #run}, with {@code input} on the program's standard input. */

@@ -1,7 +1,6 @@
 package dev.keelson.agent.network.balancer;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.firewall.Family;
@@ -21,8 +20,6 @@ final class BalancerDevice {
   /** A bridge without ports: every kernel that runs pods has bridges. */
   private static final String NAME = "keelson-lb";
 
-  private static final ObjectMapper JSON = new ObjectMapper();
-
   private final Tools tools;
 
   BalancerDevice(Tools tools) {
@@ -40,7 +37,7 @@ final class BalancerDevice {
 
   /** Returns the device's addresses, in the form of {@link IpSyntax#text}. */
   Set<String> addresses() throws IOException, InterruptedException {
-    return JSON.readTree(tools.run("ip", "-j", "addr", "show")).valueStream()
+    return tools.readJson("ip", "-j", "addr", "show").valueStream()
         .filter(link -> link.path("ifname").asText().equals(NAME))
         .flatMap(link -> link.path("addr_info").valueStream())
         .filter(each -> !each.path("scope").asText().equals("link")) // each device has an IPv6 link-local one
@@ -77,7 +74,7 @@ final class BalancerDevice {
       tools.run("ip", "addr", "del", address + "/32", "dev", NAME);
       return;
     }
-    for (var each : JSON.readTree(tools.run("ip", "-j", "-6", "neigh", "show", "proxy"))) {
+    for (var each : tools.readJson("ip", "-j", "-6", "neigh", "show", "proxy")) {
       if (each.path("dst").asText().equals(address)) {
         tools.run("ip", "neigh", "del", "proxy", address, "dev", each.path("dev").asText());
       }
@@ -86,14 +83,14 @@ final class BalancerDevice {
   }
 
   void delete() throws IOException, InterruptedException {
-    if (JSON.readTree(tools.run("ip", "-j", "link", "show")).findValuesAsText("ifname").contains(NAME)) {
+    if (tools.readJson("ip", "-j", "link", "show").findValuesAsText("ifname").contains(NAME)) {
       tools.run("ip", "link", "del", NAME);
     }
   }
 
   /** Returns the Ethernet interface that has the node's address. */
   Optional<Nic> findNic(String nodeAddress) throws IOException, InterruptedException {
-    return JSON.readTree(tools.run("ip", "-j", "addr", "show")).valueStream()
+    return tools.readJson("ip", "-j", "addr", "show").valueStream()
         .filter(link -> link.path("addr_info").valueStream()
             .anyMatch(each -> each.path("local").asText().equals(nodeAddress)))
         .filter(link -> link.path("link_type").asText().equals("ether"))

@@ -1,7 +1,6 @@
 package dev.keelson.agent.network.balancer;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.orchestrator.value.IpSyntax;
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
  * @param addresses their IP addresses, all of one family
  */
 record Neighbours(BalancerDevice.Nic card, List<InetAddress> addresses, Tools tools) {
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final int ADDRESSES_MAX = 8;
 
   Neighbours {
@@ -28,8 +26,8 @@ record Neighbours(BalancerDevice.Nic card, List<InetAddress> addresses, Tools to
   /** Picks the default gateway and entries of the kernel's neighbour table: other nodes, a witness, clients. */
   static Neighbours of(BalancerDevice.Nic card, Family family, Tools tools) throws IOException, InterruptedException {
     var option = family == Family.IPV4 ? "-4" : "-6";
-    var gateways = JSON.readTree(tools.run("ip", "-j", option, "route", "show", "default", "dev", card.name()));
-    var known = JSON.readTree(tools.run("ip", "-j", option, "neigh", "show", "dev", card.name())).valueStream()
+    var gateways = tools.readJson("ip", "-j", option, "route", "show", "default", "dev", card.name());
+    var known = tools.readJson("ip", "-j", option, "neigh", "show", "dev", card.name()).valueStream()
         .sorted(Comparator.comparing((JsonNode entry) -> !entry.path("state").path(0).asText().equals("REACHABLE"))
             .thenComparing(entry -> !entry.has("lladdr")))
         .map(entry -> entry.path("dst").asText());

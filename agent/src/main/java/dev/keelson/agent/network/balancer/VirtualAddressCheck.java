@@ -1,7 +1,6 @@
 package dev.keelson.agent.network.balancer;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.base.UserError;
@@ -19,7 +18,6 @@ import java.util.Optional;
 
 /** Checks the value of {@code --api-virtual-address} against the network of this machine. */
 public final class VirtualAddressCheck {
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final int DISCARD_PORT = 9;
   /** A machine on the same link answers ARP within milliseconds. */
   private static final Duration ARP_TIMEOUT = Duration.ofMillis(300);
@@ -57,7 +55,7 @@ public final class VirtualAddressCheck {
   /** Returns the name of the interface that would get the address. */
   static String checkNetwork(String address, String own) {
     try {
-      return checkNetwork(address, own, JSON.readTree(Tools.HOST.run("ip", "-j", "addr", "show")));
+      return checkNetwork(address, own, Tools.HOST.readJson("ip", "-j", "addr", "show"));
     } catch (IOException failed) {
       throw error(address, "needs the program ip (" + failed.getMessage() + "): install iproute2");
     } catch (InterruptedException interruption) {
@@ -120,7 +118,7 @@ public final class VirtualAddressCheck {
   }
 
   private static Optional<String> neighbour(String address, String device) throws IOException, InterruptedException {
-    return JSON.readTree(Tools.HOST.run("ip", "-j", "neigh", "show", "to", address, "dev", device)).valueStream()
+    return Tools.HOST.readJson("ip", "-j", "neigh", "show", "to", address, "dev", device).valueStream()
         .filter(entry -> entry.has("lladdr")).map(entry -> entry.path("lladdr").asText()).findFirst();
   }
 

@@ -1,6 +1,5 @@
 package dev.keelson.agent.network.dns;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.MachineProcesses;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.address.Network;
@@ -31,8 +30,7 @@ public final class DnsRemoval {
 
   /** Removes these addresses from the loopback device, if it has them. */
   public static void release(Tools tools, Collection<String> addresses) throws IOException, InterruptedException {
-    for (var local : new ObjectMapper().readTree(tools.run("ip", "-j", "addr", "show", "dev", "lo"))
-        .findValuesAsText("local")) {
+    for (var local : tools.readJson("ip", "-j", "addr", "show", "dev", "lo").findValuesAsText("local")) {
       var address = InetAddress.ofLiteral(local);
       if (!address.isLoopbackAddress() && addresses.contains(address.getHostAddress())) {
         tools.run("ip", "addr", "del", Network.of(address).toString(), "dev", "lo");

@@ -23,7 +23,7 @@ public final class TableRemoval {
   /** Returns the tables and chains that exist now, such as {@code ip nat} and {@code ip nat OUTPUT}. */
   public static List<String> present(Tools tools) throws IOException, InterruptedException {
     var names = new ArrayList<String>();
-    for (var item : JSON.readTree(tools.run("nft", "-j", "list", "chains")).path("nftables")) {
+    for (var item : tools.readJson("nft", "-j", "list", "chains").path("nftables")) {
       var chain = item.path("chain");
       if (!chain.isMissingNode() && !OWN_TABLES.contains(chain.path("table").asText())) {
         names.add(chain.path("family").asText() + " " + chain.path("table").asText() + " "
@@ -35,7 +35,7 @@ public final class TableRemoval {
   }
 
   private static List<String> tables(Tools tools) throws IOException, InterruptedException {
-    return JSON.readTree(tools.run("nft", "-j", "list", "tables")).findValues("table").stream()
+    return tools.readJson("nft", "-j", "list", "tables").findValues("table").stream()
         .map(table -> table.path("family").asText() + " " + table.path("name").asText()).toList();
   }
 

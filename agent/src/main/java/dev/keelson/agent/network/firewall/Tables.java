@@ -1,6 +1,5 @@
 package dev.keelson.agent.network.firewall;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
 import java.io.IOException;
@@ -18,7 +17,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Tables {
   private static final Logger LOG = LoggerFactory.getLogger(Tables.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Tools tools;
   private final TableWatch watch;
@@ -72,8 +70,7 @@ public final class Tables {
       return Map.of();
     }
     try {
-      return DynamicElements.of(
-          JSON.readTree(tools.run("nft", "-j", "list", "table", desired.family().ip(), desired.table())));
+      return DynamicElements.of(tools.readJson("nft", "-j", "list", "table", desired.family().ip(), desired.table()));
     } catch (IOException none) {
       LOG.debug("Found no nftables table from an earlier run: {}", none.getMessage());
       return Map.of();

@@ -41,7 +41,7 @@ public final class FormerNetworks {
 
   /** Removes the node's addresses in former networks from its devices. */
   static void removeAddresses(Tools tools, List<String> podNetworks) throws IOException, InterruptedException {
-    for (var command : cleanupCommands(JSON.readTree(tools.run("ip", "-j", "addr", "show")), podNetworks)) {
+    for (var command : cleanupCommands(tools.readJson("ip", "-j", "addr", "show"), podNetworks)) {
       tools.run(command.toArray(String[]::new));
     }
   }

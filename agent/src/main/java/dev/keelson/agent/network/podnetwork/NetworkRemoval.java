@@ -1,6 +1,5 @@
 package dev.keelson.agent.network.podnetwork;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.OwnedFiles;
 import dev.keelson.agent.linux.tool.Tools;
 import java.io.IOException;
@@ -13,7 +12,6 @@ import java.util.regex.Pattern;
 
 /** Removes the devices, routes and files of the pod network. */
 public final class NetworkRemoval {
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path ADDRESSES = NetworkSettings.ADDRESS_STORES;
   /** The file name of a cached CNI result: network, sandbox, device. */
   private static final Pattern RESULT = Pattern.compile("(.+)-([0-9a-f]{64})-[^-]+");
@@ -31,12 +29,12 @@ public final class NetworkRemoval {
     }
     ProbeRoutes.remove(tools);
     for (var family : List.of("-4", "-6")) {
-      if (!JSON.readTree(tools.run("ip", "-j", family, "route", "show", "proto", Routes.PROTOCOL)).isEmpty()) {
+      if (!tools.readJson("ip", "-j", family, "route", "show", "proto", Routes.PROTOCOL).isEmpty()) {
         tools.run("ip", family, "route", "flush", "proto", Routes.PROTOCOL);
       }
     }
     var script = new StringBuilder();
-    for (var link : JSON.readTree(tools.run("ip", "-j", "link", "show"))) {
+    for (var link : tools.readJson("ip", "-j", "link", "show")) {
       var name = link.path("ifname").asText();
       // The kernel deletes the devices of a pod or the self-test some time after its namespace.
       if (link.path("master").asText().equals(CniConfiguration.BRIDGE)
@@ -49,7 +47,7 @@ public final class NetworkRemoval {
     try {
       tools.runWithInput(script.toString(), "ip", "-force", "-batch", "-");
     } catch (IOException failed) {
-      if (JSON.readTree(tools.run("ip", "-j", "link", "show")).findValuesAsText("ifname").stream()
+      if (tools.readJson("ip", "-j", "link", "show").findValuesAsText("ifname").stream()
           .anyMatch(name -> script.indexOf("link del " + name + "\n") >= 0)) {
         throw failed;
       }

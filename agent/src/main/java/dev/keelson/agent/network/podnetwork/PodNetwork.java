@@ -1,6 +1,6 @@
 package dev.keelson.agent.network.podnetwork;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.address.Network;
@@ -34,7 +34,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class PodNetwork implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PodNetwork.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /** The resync period, for routes to nodes that are not probed. The kernel silently drops a down device's routes. */
   private static final Duration RESYNC_PERIOD = Duration.ofSeconds(30);
@@ -304,10 +303,11 @@ public final class PodNetwork implements AutoCloseable {
 
   private Topology topology(Node node, List<Peer> peers) throws IOException, InterruptedException {
     var self = peers.stream().filter(peer -> peer.name().equals(settings.nodeName())).findFirst().orElseThrow();
-    var routes = self.addresses().stream().anyMatch(Peer::isIpv6) ? tools.run("ip", "-j", "-6", "route", "show") : "[]";
-    var links = JSON.readTree(tools.run("ip", "-d", "-j", "addr", "show"));
+    var routes = self.addresses().stream().anyMatch(Peer::isIpv6) ? tools.readJson("ip", "-j", "-6", "route", "show")
+        : JsonNodeFactory.instance.arrayNode();
+    var links = tools.readJson("ip", "-d", "-j", "addr", "show");
     return new Topology(ClusterNetwork.of(node).mode(), self, peers,
-        Underlay.of(links, JSON.readTree(routes), self.addresses()), links, settings.mtuMax());
+        Underlay.of(links, routes, self.addresses()), links, settings.mtuMax());
   }
 
   /** Writes the CNI configuration. Must follow rules and routes: the runtime then counts the network as ready. */

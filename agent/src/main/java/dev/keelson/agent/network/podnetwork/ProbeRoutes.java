@@ -1,6 +1,5 @@
 package dev.keelson.agent.network.podnetwork;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.podnetwork.PathProbe.Path;
@@ -15,8 +14,6 @@ import java.util.Optional;
  * worker of {@link PodNetwork} uses an instance.
  */
 final class ProbeRoutes {
-  private static final ObjectMapper JSON = new ObjectMapper();
-
   private final Tools tools;
   private Optional<Map<String, String>> written = Optional.empty();
 
@@ -92,7 +89,7 @@ final class ProbeRoutes {
   /** Returns the routing tables that rules select. */
   private static List<String> tables(Tools tools, String family) throws IOException, InterruptedException {
     try {
-      return JSON.readTree(tools.run("ip", "-j", family, "rule", "show")).findValuesAsText("table");
+      return tools.readJson("ip", "-j", family, "rule", "show").findValuesAsText("table");
     } catch (ToolFailure unsupported) {
       return List.of(); // a kernel without IPv6 or without policy routing
     }

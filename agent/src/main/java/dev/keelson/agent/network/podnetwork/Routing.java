@@ -1,6 +1,5 @@
 package dev.keelson.agent.network.podnetwork;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.orchestrator.object.ClusterNetwork.Mode;
@@ -21,7 +20,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Routing implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Routing.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Tools tools;
   private final PathProbe probe;
@@ -96,7 +94,7 @@ final class Routing implements AutoCloseable {
   }
 
   private Map<String, NextHop> routes(String family) throws IOException, InterruptedException {
-    return Routes.present(JSON.readTree(tools.run("ip", "-j", family, "route", "show", "proto", Routes.PROTOCOL)));
+    return Routes.present(tools.readJson("ip", "-j", family, "route", "show", "proto", Routes.PROTOCOL));
   }
 
   /** Probes the paths to this network again, and returns false if its route is missing. Thread-safe. */

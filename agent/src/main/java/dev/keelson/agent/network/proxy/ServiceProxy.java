@@ -1,6 +1,5 @@
 package dev.keelson.agent.network.proxy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.address.Network;
@@ -48,7 +47,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ServiceProxy implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ServiceProxy.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /** The time between full rewrites. Writing ten thousand services takes half a second. */
   private static final Duration RESYNC_PERIOD = Duration.ofMinutes(5);
@@ -282,7 +280,7 @@ public final class ServiceProxy implements AutoCloseable {
 
   /** Returns the node's addresses, at which node ports are served. */
   private Set<String> localAddresses() throws IOException, InterruptedException {
-    return JSON.readTree(tools.run("ip", "-j", "addr", "show")).valueStream()
+    return tools.readJson("ip", "-j", "addr", "show").valueStream()
         .flatMap(link -> link.path("addr_info").valueStream()).map(each -> each.path("local").asText())
         .collect(Collectors.toSet());
   }

@@ -1,7 +1,6 @@
 package dev.keelson.agent.network.selftest;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.address.Network;
 import dev.keelson.agent.network.firewall.Family;
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
  * @param clusterNetworks the cluster's pod CIDRs; empty if they are unknown
  */
 record Diagnosis(List<Chain> chains, List<Network> clusterNetworks) {
-  private static final ObjectMapper JSON = new ObjectMapper();
   /** The commands for more chains would not fit into a condition's message. */
   private static final int CHAINS_MAX = 2;
 
@@ -38,7 +36,7 @@ record Diagnosis(List<Chain> chains, List<Network> clusterNetworks) {
   /** Inspects the machine's firewall. */
   static Diagnosis of(Tools tools, List<Network> clusterNetworks) throws InterruptedException {
     try {
-      return of(JSON.readTree(tools.run("nft", "-j", "list", "chains")), clusterNetworks);
+      return of(tools.readJson("nft", "-j", "list", "chains"), clusterNetworks);
     } catch (IOException unknown) {
       return new Diagnosis(List.of(), clusterNetworks);
     }

@@ -3,9 +3,12 @@ package dev.keelson.agent.linux.tool;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class ToolsTest {
   @Test
@@ -13,6 +16,15 @@ final class ToolsTest {
     var tools = new Tools(List.of(), Duration.ofSeconds(2));
     var failure = assertThrows(ToolFailure.class, () -> tools.run("sh", "-c", "sleep 400; true"));
     assertEquals("sh -c sleep 400; true was killed after 2 s: ", failure.getMessage());
+  }
+
+  @Test
+  void an_interrupted_listing_is_repeated_but_not_for_ever(@TempDir Path directory) throws Exception {
+    var warn = "echo 'Dump was interrupted and may be inconsistent.' >&2";
+    var once = "if mkdir \"$0\" 2>/dev/null; then echo '[]'; " + warn + "; else echo '[1]'; fi";
+    assertEquals("[1]", Tools.HOST.readJson("sh", "-c", once, directory.resolve("ran").toString()).toString());
+    var failure = assertThrows(IOException.class, () -> Tools.HOST.readJson("sh", "-c", warn));
+    assertEquals("sh -c " + warn + " was interrupted by changes 10 times", failure.getMessage());
   }
 
   @Test
