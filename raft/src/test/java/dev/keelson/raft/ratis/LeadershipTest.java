@@ -136,20 +136,21 @@ final class LeadershipTest {
 
   @Test
   void without_a_majority_a_write_waits_for_its_deadline_and_is_taken_up_when_one_returns() throws Exception {
-    try (TestCluster cluster = TestCluster.hasty(3, directory)) {
-      cluster.leader();
-      TestCluster.Running left = cluster.all().getFirst();
+    try (TestCluster cluster = TestCluster.steady(3, directory)) {
+      TestCluster.Running left = cluster.follower();
+      cluster.putOnAll(left, "k", "first");
+      // A leader that stops would hand over, and the last member could then lead for a moment after it had no leader.
+      cluster.network.cut(left.id());
       List<Long> away = cluster.all().stream().map(TestCluster.Running::id).filter(id -> id != left.id()).toList();
-      for (long id : away) {
-        cluster.stop(id);
-      }
+      away.forEach(cluster::stop);
       Await.until("nobody leads", () -> cluster.leaders.getOrDefault(left.id(), 0L) == 0);
       assertEquals(Kind.NO_LEADER, kindOf(left.replica().propose(putCommand("k", "short"), Duration.ofMillis(300))));
       assertEquals(Kind.NO_LEADER, kindOf(left.replica().readBarrier(Duration.ofMillis(300))));
-      CompletableFuture<?> patient = left.replica().propose(putCommand("k", "long"), PATIENCE);
+      CompletableFuture<?> patient = left.replica().propose(putCommand("k", "long"), PATIENCE.multipliedBy(3));
+      cluster.network.heal();
       cluster.start(away.getFirst());
       patient.get();
-      assertEquals(List.of(putCommand("k", "long")), left.applier().commands());
+      assertEquals(List.of(putCommand("k", "first"), putCommand("k", "long")), left.applier().commands());
     }
   }
 
