@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.NetworkNamespace;
 import dev.keelson.base.worker.Threads;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -32,6 +34,8 @@ public final class Tools {
   private final List<String> prefix;
   private final Duration timeout;
   private final Optional<String> namespace;
+
+  private record Printed(String output, String errors) {}
 
   /** @param prefix the words before every command line, for example to enter another namespace */
   Tools(List<String> prefix) {
@@ -78,12 +82,15 @@ public final class Tools {
     return runWithInput("", command);
   }
 
-  /** Runs a program that only lists something as JSON. An interrupted listing may lack entries, so it is repeated. */
+  /**
+   * Runs a program that only lists something as JSON. An interrupted listing may lack entries, so it is repeated. Other
+   * warnings are ignored.
+   */
   public JsonNode readJson(String... command) throws IOException, InterruptedException {
     for (int dump = 0; dump < DUMPS_MAX; dump++) {
-      var output = run(command);
-      if (!output.contains(INTERRUPTED_DUMP)) {
-        return JSON.readTree(output);
+      var printed = finish(start(new ProcessBuilder(), command), "", command);
+      if (!printed.errors().contains(INTERRUPTED_DUMP)) {
+        return JSON.readTree(printed.output());
       }
     }
     throw new IOException(String.join(" ", command) + " was interrupted by changes " + DUMPS_MAX + " times");
@@ -91,7 +98,10 @@ public final class Tools {
 
   /** Like {@link #run}, with {@code input} on the program's standard input. */
   public String runWithInput(String input, String... command) throws ToolFailure, InterruptedException {
-    var process = start(command);
+    return finish(start(command), input, command).output();
+  }
+
+  private Printed finish(Process process, String input, String... command) throws ToolFailure, InterruptedException {
     var overdue = new CompletableFuture<Boolean>().completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS);
     var _ = overdue.thenAccept(timedOut -> {
       if (timedOut) {
@@ -101,14 +111,15 @@ public final class Tools {
     try {
       // Write on another thread: a program that fills its output before reading all input would deadlock.
       Threads.start("input of " + command[0], () -> write(process.getOutputStream(), input));
-      var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      var errors = Threads.submit("errors of " + command[0], () -> read(process.getErrorStream()));
+      var printed = new Printed(read(process.getInputStream()), errors.get());
       int code = process.waitFor();
       if (code != 0) {
         var end = overdue.isDone() ? " was killed after " + timeout.toSeconds() + " s" : " exited with code " + code;
-        throw new ToolFailure(String.join(" ", command) + end + ": " + truncate(output));
+        throw new ToolFailure(String.join(" ", command) + end + ": " + truncate(printed.errors() + printed.output()));
       }
-      return output;
-    } catch (IOException broken) {
+      return printed;
+    } catch (IOException | ExecutionException broken) {
       throw broken instanceof ToolFailure failure ? failure : new ToolFailure(String.join(" ", command), broken);
     } finally {
       overdue.complete(false);
@@ -125,13 +136,21 @@ public final class Tools {
 
   /** Starts a program and does not wait for it. Its errors are part of its output. */
   public Process start(String... command) throws ToolFailure {
+    return start(new ProcessBuilder().redirectErrorStream(true), command);
+  }
+
+  private Process start(ProcessBuilder builder, String... command) throws ToolFailure {
     var words = new ArrayList<>(prefix);
     words.addAll(List.of(command));
     try {
-      return new ProcessBuilder(words).redirectErrorStream(true).start();
+      return builder.command(words).start();
     } catch (IOException missing) {
       throw new ToolFailure("cannot run " + words.getFirst() + ", is it installed? " + missing.getMessage(), missing);
     }
+  }
+
+  private static String read(InputStream stream) throws IOException {
+    return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
   }
 
   private static void write(OutputStream stream, String input) {

@@ -1,7 +1,6 @@
 package dev.keelson.agent.network.firewall;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.tool.Tools;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,7 +10,6 @@ import java.util.Set;
 
 /** Removes a node's nftables tables, and the empty tables and chains that iptables has created for it. */
 public final class TableRemoval {
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final Set<String> OWN_TABLES = Set.of("keelson-balancers", "keelson-network", "keelson-policies",
       "keelson-reserved", "keelson-self-test", "keelson-services");
   /** Newer versions of the CNI plugin for host ports write this table on machines without iptables. */
@@ -47,9 +45,8 @@ public final class TableRemoval {
       if (OWN_TABLES.contains(words[1]) || (words[1].equals(HOST_PORTS) && !before.contains(table))) {
         script.append("delete table ").append(table).append('\n');
       } else if (IPTABLES_TABLES.contains(table)) {
-        // nft's warning about iptables' tables is mixed into the output.
-        var listing = tools.run("nft", "-j", "list", "table", words[0], words[1]).replaceAll("(?m)# Warning.*\n", "");
-        script.append(deleteUnusedScript(table, JSON.readTree(listing), before));
+        var listing = tools.readJson("nft", "-j", "list", "table", words[0], words[1]);
+        script.append(deleteUnusedScript(table, listing, before));
       }
     }
     if (!script.isEmpty()) {

@@ -134,7 +134,7 @@ public final class PodNetwork implements AutoCloseable {
       if (!routing.checkPath(podNetwork.toString())) {
         ruleSync.requestSync();
       }
-    } catch (ToolFailure failed) {
+    } catch (IOException failed) {
       LOG.debug("Failed to look up the route to {}: {}", podNetwork, failed.getMessage());
     }
   }

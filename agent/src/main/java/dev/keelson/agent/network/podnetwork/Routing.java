@@ -98,10 +98,10 @@ final class Routing implements AutoCloseable {
   }
 
   /** Probes the paths to this network again, and returns false if its route is missing. Thread-safe. */
-  boolean checkPath(String network) throws ToolFailure, InterruptedException {
+  boolean checkPath(String network) throws IOException, InterruptedException {
     probe.probeNow(network);
-    return !routed.contains(network) || !tools.run(
-        "ip", Peer.isIpv6(network) ? "-6" : "-4", "route", "show", "proto", Routes.PROTOCOL, network).isBlank();
+    return !routed.contains(network) || !tools.readJson(
+        "ip", "-j", Peer.isIpv6(network) ? "-6" : "-4", "route", "show", "proto", Routes.PROTOCOL, network).isEmpty();
   }
 
   /** Writes the routes, and returns the error for each network that has none. Others are not affected. */

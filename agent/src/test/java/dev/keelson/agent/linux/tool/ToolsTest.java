@@ -28,6 +28,14 @@ final class ToolsTest {
   }
 
   @Test
+  void warnings_are_no_part_of_a_listing_and_a_listing_is_no_warning() throws Exception {
+    var listing = "[\"Dump was interrupted\"]";
+    assertEquals(listing, Tools.HOST.readJson("sh", "-c", "echo '# Warning' >&2; echo \"$0\"", listing).toString());
+    var failure = assertThrows(ToolFailure.class, () -> Tools.HOST.readJson("sh", "-c", "echo no >&2; exit 3"));
+    assertEquals("sh -c echo no >&2; exit 3 exited with code 3: no", failure.getMessage());
+  }
+
+  @Test
   void a_program_that_finishes_gives_its_output_or_its_exit_code() throws Exception {
     assertEquals("text", Tools.HOST.runWithInput("text", "cat"));
     var failure = assertThrows(ToolFailure.class, () -> Tools.HOST.run("sh", "-c", "echo no; exit 3"));
