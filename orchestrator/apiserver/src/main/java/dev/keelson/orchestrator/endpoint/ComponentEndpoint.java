@@ -23,12 +23,12 @@ final class ComponentEndpoint implements Endpoint {
   @Override
   public void handle(ApiCall call, ServedVersion served) {
     call.warn("v1 ComponentStatus is deprecated in v1.19+");
-    var form = served.acceptance(call).form();
+    var format = served.acceptance(call);
     var name = call.target().name();
     if (name.isEmpty()) {
       var metadata = JsonNodeFactory.instance.objectNode();
       var all = components.stream().map(ComponentEndpoint::status).toList();
-      call.reply(200, presenter.list(call, served, form, metadata, all));
+      call.reply(200, presenter.list(served, format, metadata, all));
       return;
     }
     var component = components.stream().filter(each -> each.name().equals(name)).findFirst()

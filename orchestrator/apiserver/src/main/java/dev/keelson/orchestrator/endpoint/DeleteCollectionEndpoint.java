@@ -31,7 +31,7 @@ final class DeleteCollectionEndpoint implements Endpoint {
   public void handle(ApiCall call, ServedVersion served) {
     served.warnIfDeprecated(call);
     var options = deleteEndpoint.options(call, served);
-    var form = served.acceptance(call).form(); // rejects a bad Accept header before anything is deleted
+    var format = served.acceptance(call); // rejects a bad Accept header before anything is deleted
     var listing = served.cache().list(ListOptions.list(call.query()), Selections.of(call, served));
     var deleted = new ArrayList<ObjectNode>();
     for (var entry : listing.items()) {
@@ -40,7 +40,7 @@ final class DeleteCollectionEndpoint implements Endpoint {
         deleted.add(served.fromStored(object));
       }
     }
-    call.reply(200, presenter.list(call, served, form, Presenter.metadata(listing), deleted));
+    call.reply(200, presenter.list(served, format, Presenter.metadata(listing), deleted));
   }
 
   /** Returns false if another client has deleted the object meanwhile, which is not an error. */

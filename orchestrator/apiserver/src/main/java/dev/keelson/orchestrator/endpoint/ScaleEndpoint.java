@@ -21,7 +21,6 @@ import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.subresource.Scaling;
 import dev.keelson.orchestrator.table.CoreColumns;
-import dev.keelson.orchestrator.table.TableConverter.Include;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.autoscaling.v1.Scale;
 import dev.keelson.orchestrator.verb.Change;
@@ -63,9 +62,9 @@ final class ScaleEndpoint {
       throw Refusals.internal("the spec replicas field " + GoQuote.quote(path) + " does not exist");
     });
     var scale = scaleOf(served, object);
-    call.reply(200, ResponseFormat.ofBuiltIn(call.http()).form() == Form.TABLE
-        ? CoreColumns.SCALE.table(Scale.of(scale).metadata().json(), List.of(scale), Include.of(call.query()),
-            clock.instant())
+    var format = ResponseFormat.ofBuiltIn(call.http()).withTableOptions(call.query());
+    call.reply(200, format.form() == Form.TABLE
+        ? CoreColumns.SCALE.table(Scale.of(scale).metadata().json(), List.of(scale), format.include(), clock.instant())
         : scale);
   }
 

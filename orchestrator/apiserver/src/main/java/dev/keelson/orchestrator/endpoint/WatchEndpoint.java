@@ -62,7 +62,7 @@ final class WatchEndpoint implements Endpoint {
       pump(watch, events, form, item -> switch (item) {
         case Change change when asCached -> form.encodeCached(change);
         case Change change -> form.event(
-            change.type().name(), presenter.toForm(call, served, acceptance.form(), change.object().tree()));
+            change.type().name(), presenter.toForm(served, acceptance, change.object().tree()));
         case Bookmark bookmark -> form.event("BOOKMARK", bookmark(served, acceptance.form(), bookmark));
       });
     } catch (Refusal refusal) {

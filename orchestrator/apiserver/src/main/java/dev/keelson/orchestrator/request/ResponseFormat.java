@@ -9,8 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The response format that a client requests. Negotiation throws a 406 refusal if no format is acceptable. */
-public record ResponseFormat(Encoding encoding, Form form, boolean pretty) {
+/**
+ * The response format that a client requests. Negotiation throws a 406 refusal if no format is acceptable.
+ *
+ * @param include the default, until {@link #withTableOptions} has read it
+ */
+public record ResponseFormat(Encoding encoding, Form form, boolean pretty, Include include) {
   private static final String JSON = "application/json";
   private static final String YAML = "application/yaml";
   private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
@@ -31,6 +35,32 @@ public record ResponseFormat(Encoding encoding, Form form, boolean pretty) {
     WHOLE,
     TABLE,
     METADATA
+  }
+
+  /** How much of the object goes with its row in a table ({@code includeObject}). */
+  public enum Include {
+    NONE,
+    METADATA,
+    OBJECT
+  }
+
+  public ResponseFormat(Encoding encoding, Form form, boolean pretty) {
+    this(encoding, form, pretty, Include.METADATA);
+  }
+
+  /** Adds the options of a table, or throws a refusal with status 400. Other forms ignore them. */
+  public ResponseFormat withTableOptions(Query query) {
+    return form == Form.TABLE ? new ResponseFormat(encoding, form, pretty, include(query.text("includeObject"))) : this;
+  }
+
+  private static Include include(String includeObject) {
+    return switch (includeObject) {
+      case "None" -> Include.NONE;
+      case "Metadata", "" -> Include.METADATA;
+      case "Object" -> Include.OBJECT;
+      default -> throw Refusals.badRequest("Unable to convert to Table as requested: includeObject: Invalid value: \""
+          + includeObject + "\": must be 'Metadata', 'Object', 'None', or empty");
+    };
   }
 
   /** Negotiates the format of a response that has no protobuf encoding. */

@@ -4,8 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.keelson.orchestrator.request.Query;
-import dev.keelson.orchestrator.status.Refusals;
+import dev.keelson.orchestrator.request.ResponseFormat.Include;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceColumnDefinition;
 import java.time.Instant;
@@ -16,25 +15,6 @@ public final class TableConverter {
   /** The default table: name and creation time. */
   public static final TableConverter PLAIN = Columns.named(ApiObject::of)
       .date("Created At", (object, _) -> object.metadata().creationTimestampText()).table();
-
-  /** How much of the object goes with its row ({@code includeObject}). */
-  public enum Include {
-    NONE,
-    METADATA,
-    OBJECT;
-
-    /** Reads the query parameter, which may be absent, or throws a refusal with status 400. */
-    public static Include of(Query query) {
-      var includeObject = query.text("includeObject");
-      return switch (includeObject) {
-        case "None" -> NONE;
-        case "Metadata", "" -> METADATA;
-        case "Object" -> OBJECT;
-        default -> throw Refusals.badRequest("Unable to convert to Table as requested: includeObject: Invalid value: \""
-            + includeObject + "\": must be 'Metadata', 'Object', 'None', or empty");
-      };
-    }
-  }
 
   private final Columns<?> columns;
 

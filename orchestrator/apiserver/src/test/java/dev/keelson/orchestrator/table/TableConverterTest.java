@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.fixture.Yaml;
 import dev.keelson.orchestrator.kind.BuiltInKind;
-import dev.keelson.orchestrator.table.TableConverter.Include;
+import dev.keelson.orchestrator.request.ResponseFormat.Include;
 import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceColumnDefinition;
 import java.time.Instant;
 import java.util.ArrayList;

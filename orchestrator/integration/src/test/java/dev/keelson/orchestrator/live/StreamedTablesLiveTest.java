@@ -66,6 +66,10 @@ final class StreamedTablesLiveTest {
         }
       }
       assertEquals(0, get(callers, "includeObject=Metadata", "Table", false).path("rows").size());
+      try (var body = callers.ask("GET", scale.replace("Bad", "Object"), table, "application/json", new byte[0])
+          .body()) {
+        assertEquals("Scale", JSON.readTree(body).at("/rows/0/object/kind").asText());
+      }
     }
   }
 

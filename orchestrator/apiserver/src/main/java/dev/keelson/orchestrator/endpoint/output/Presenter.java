@@ -19,7 +19,6 @@ import dev.keelson.orchestrator.request.ResponseFormat.Form;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.table.PartialMetadata;
 import dev.keelson.orchestrator.table.TableConverter;
-import dev.keelson.orchestrator.table.TableConverter.Include;
 import dev.keelson.orchestrator.types.meta.v1.ListMeta;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -46,7 +45,7 @@ public final class Presenter {
 
   /** Responds with one object, which is given in its stored version. */
   public void replyObject(ApiCall call, ServedVersion served, int status, ObjectNode stored) {
-    call.reply(status, toForm(call, served, served.acceptance(call).form(), stored));
+    call.reply(status, toForm(served, served.acceptance(call), stored));
   }
 
   /** Responds with a cached object, without parsing it if the client's format allows that. */
@@ -62,11 +61,11 @@ public final class Presenter {
   }
 
   /** Converts an object from its stored version to the version and form that the client requests. */
-  public JsonNode toForm(ApiCall call, ServedVersion served, Form form, ObjectNode stored) {
+  public JsonNode toForm(ServedVersion served, ResponseFormat format, ObjectNode stored) {
     var object = served.fromStored(stored);
-    return switch (form) {
+    return switch (format.form()) {
       case WHOLE -> object;
-      case TABLE -> table(call, served, List.of(object), tableMetadata(object));
+      case TABLE -> table(served, format, List.of(object), tableMetadata(object));
       case METADATA -> PartialMetadata.of(object);
     };
   }
@@ -75,9 +74,9 @@ public final class Presenter {
     var acceptance = served.acceptance(call);
     if (canSendAsCached(acceptance, served)) {
       if (AuditContext.current().records(AuditLevel.REQUEST_RESPONSE)) {
-        audit(call, served, listing);
+        audit(served, acceptance, listing);
       } else if (call.http() instanceof InProcessCall local && local.takesSharedTrees()) {
-        var list = (ObjectNode) list(call, served, Form.WHOLE, metadata(listing), List.of());
+        var list = (ObjectNode) list(served, acceptance, metadata(listing), List.of());
         var items = list.putArray("items");
         listing.items().forEach(entry -> items.add(entry.shared()));
         call.reply(200, list);
@@ -91,8 +90,8 @@ public final class Presenter {
 
   /** A short list is never streamed, so that it gets an error status if it fails, and is compressed only if useful. */
   private void listConverted(ApiCall call, ServedVersion served, ResponseFormat acceptance, Listing listing) {
-    var bounded = new BoundedList<Entry>(Runtime.getRuntime().maxMemory(), Entry::length, batch -> list(call, served,
-        acceptance.form(), metadata(listing), served.versions().fromStored(batch.stream().map(Entry::tree).toList())));
+    var bounded = new BoundedList<Entry>(Runtime.getRuntime().maxMemory(), Entry::length, batch -> list(served,
+        acceptance, metadata(listing), served.versions().fromStored(batch.stream().map(Entry::tree).toList())));
     if (!canStreamRows(call, acceptance, served)) {
       call.reply(200, bounded.of(listing.items()));
       return;
@@ -103,21 +102,20 @@ public final class Presenter {
       call.reply(200, bounded.of(first));
       return;
     }
-    var rows = new JsonRowsWriter(bounded.of(List.of()), row(call, served, acceptance.form()));
+    var rows = new JsonRowsWriter(bounded.of(List.of()), row(served, acceptance));
     stream(call, acceptance, out -> rows.write(first, rest, out));
   }
 
-  private Function<Entry, JsonNode> row(ApiCall call, ServedVersion served, Form form) {
-    if (form == Form.METADATA) {
+  private Function<Entry, JsonNode> row(ServedVersion served, ResponseFormat format) {
+    if (format.form() == Form.METADATA) {
       return entry -> PartialMetadata.of(entry.tree());
     }
     var tables = tables(served.resource());
-    var include = Include.of(call.query());
     var now = clock.instant();
-    return entry -> tables.row(entry.tree(), include, now);
+    return entry -> tables.row(entry.tree(), format.include(), now);
   }
 
-  private void audit(ApiCall call, ServedVersion served, Listing listing) {
+  private void audit(ServedVersion served, ResponseFormat format, Listing listing) {
     var entries = new ArrayList<Entry>();
     long bytes = 0;
     for (var entry : listing.items()) {
@@ -129,15 +127,15 @@ public final class Presenter {
       entries.add(entry);
     }
     AuditContext.current().responseObject(
-        list(call, served, Form.WHOLE, metadata(listing), entries.stream().map(Entry::tree).toList()));
+        list(served, format, metadata(listing), entries.stream().map(Entry::tree).toList()));
   }
 
   /** Builds a list or table from objects that are already in the client's version. */
-  public JsonNode list(ApiCall call, ServedVersion served, Form form, ObjectNode metadata, List<ObjectNode> objects) {
-    if (form == Form.TABLE) {
-      return table(call, served, objects, metadata);
+  public JsonNode list(ServedVersion served, ResponseFormat format, ObjectNode metadata, List<ObjectNode> objects) {
+    if (format.form() == Form.TABLE) {
+      return table(served, format, objects, metadata);
     }
-    boolean partial = form == Form.METADATA;
+    boolean partial = format.form() == Form.METADATA;
     var list = JsonNodeFactory.instance.objectNode()
         .put("kind", partial ? "PartialObjectMetadataList" : served.resource().listKind())
         .put("apiVersion", partial ? PartialMetadata.VERSION : served.resource().version().toString());
@@ -154,8 +152,8 @@ public final class Presenter {
     return served.resource().isCustom() ? object : object.without(List.of("kind", "apiVersion"));
   }
 
-  private ObjectNode table(ApiCall call, ServedVersion served, List<ObjectNode> objects, JsonNode metadata) {
-    return tables(served.resource()).table(metadata, objects, Include.of(call.query()), clock.instant());
+  private ObjectNode table(ServedVersion served, ResponseFormat format, List<ObjectNode> objects, JsonNode metadata) {
+    return tables(served.resource()).table(metadata, objects, format.include(), clock.instant());
   }
 
   private static TableConverter tables(Resource resource) {

@@ -6,14 +6,12 @@ import dev.keelson.orchestrator.call.ApiCall;
 import dev.keelson.orchestrator.call.ProtobufMessages;
 import dev.keelson.orchestrator.registry.ObjectRegistry;
 import dev.keelson.orchestrator.request.ResponseFormat;
-import dev.keelson.orchestrator.request.ResponseFormat.Form;
 import dev.keelson.orchestrator.resource.CrdVersion;
 import dev.keelson.orchestrator.resource.RemovedVersions;
 import dev.keelson.orchestrator.resource.Resource;
 import dev.keelson.orchestrator.resource.Trait;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.status.Refusals;
-import dev.keelson.orchestrator.table.TableConverter.Include;
 import dev.keelson.orchestrator.user.Names;
 import dev.keelson.orchestrator.user.User;
 
@@ -56,22 +54,15 @@ public record ServedVersion(Resource resource, Resource stored, Versions version
 
   /** Returns the response format that the client accepts. */
   public ResponseFormat acceptance(ApiCall call) {
-    return checked(call,
-        !resource.isCustom() && ProtobufMessages.isKnown(resource.version().toString(), resource.kind())
-            ? ResponseFormat.ofBuiltIn(call.http())
-            : ResponseFormat.ofCustom(call.http()));
+    var format = !resource.isCustom() && ProtobufMessages.isKnown(resource.version().toString(), resource.kind())
+        ? ResponseFormat.ofBuiltIn(call.http())
+        : ResponseFormat.ofCustom(call.http());
+    return format.withTableOptions(call.query());
   }
 
   public ResponseFormat watchAcceptance(ApiCall call) {
-    return resource.isCustom() ? checked(call, ResponseFormat.ofCustomWatch(call.http())) : acceptance(call);
-  }
-
-  /** Rejects a table's bad options before anything is written or streamed. */
-  private static ResponseFormat checked(ApiCall call, ResponseFormat format) {
-    if (format.form() == Form.TABLE) {
-      var _ = Include.of(call.query());
-    }
-    return format;
+    return resource.isCustom() ? ResponseFormat.ofCustomWatch(call.http()).withTableOptions(call.query())
+        : acceptance(call);
   }
 
   /** Whether cached objects must be converted before the client gets them. */
