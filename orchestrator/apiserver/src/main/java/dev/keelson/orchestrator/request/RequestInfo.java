@@ -12,12 +12,17 @@ import java.util.Set;
  * @param target empty for paths that are not resources
  */
 public record RequestInfo(String verb, String path, Optional<Target> target) {
+  public static final Set<String> HEALTH_PATHS = Set.of("/healthz", "/livez", "/readyz");
+
   private static final Set<String> STREAMS = Set.of("exec", "attach", "portforward", "proxy", "log");
-  private static final Set<String> HEALTH_PATHS = Set.of("/healthz", "/livez", "/readyz");
 
   /** Whether this is a watch or a stream, whose duration the client decides. */
   public boolean isLongRunning() {
-    return verb.equals("watch") || target.filter(each -> STREAMS.contains(each.subresource())).isPresent();
+    return verb.equals("watch") || isStream();
+  }
+
+  public boolean isStream() {
+    return target.filter(each -> STREAMS.contains(each.subresource())).isPresent();
   }
 
   public boolean isHealthCheck() {

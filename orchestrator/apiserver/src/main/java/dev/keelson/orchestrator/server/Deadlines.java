@@ -32,9 +32,9 @@ final class Deadlines implements AutoCloseable {
    * @param queued the part of the timeout that the request has spent in queues
    * @return whether it has timed out
    */
-  boolean run(ApiCall call, Duration queued, Runnable request) {
+  boolean run(ApiCall call, Duration timeout, Duration queued, Runnable request) {
     var alarm = new Alarm(call, Thread.currentThread());
-    long nanos = limit(call).toNanos();
+    long nanos = timeout.toNanos();
     var scheduled = timer.scheduleWithFixedDelay(alarm::fire, nanos - queued.toNanos(), nanos, TimeUnit.NANOSECONDS);
     try {
       request.run();

@@ -29,6 +29,7 @@ import dev.keelson.serving.metrics.Family;
 import dev.keelson.serving.metrics.Family.Kind;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -88,7 +89,7 @@ final class FlowControl {
   }
 
   /** Runs a short request or a watch, or throws a refusal with status 429. */
-  void run(ApiCall call, Flow flow, Runnable request) {
+  void run(ApiCall call, Flow flow, Duration timeout, Runnable request) {
     boolean watch = call.info().verb().equals("watch");
     // Clients in this process wait in LocalTransport instead.
     boolean local = call.http() instanceof LocalCall;
@@ -96,12 +97,10 @@ final class FlowControl {
       if (watch) {
         request.run();
       } else {
-        execute(call, local ? Ticket.FREE
-            : inFlight.enter(call.info(), call.user().isIn(Names.MASTERS), Deadlines.limit(call)), request);
+        execute(call, local ? Ticket.FREE : enterWithoutFairness(call, timeout), request);
       }
       return;
     }
-    var timeout = watch ? Deadlines.REQUEST_TIMEOUT : Deadlines.limit(call);
     var work = new FlowRequest(
         flow, call.user(), call.info(), sizes.bytes(call), time.nanos() + timeout.toNanos() / WAIT_DIVISOR);
     boolean exempt = dispatcher.isExempt(flow);
@@ -112,10 +111,14 @@ final class FlowControl {
         if (watch) {
           WatchStart.run(request, () -> List.of(seats, paced).forEach(Ticket::close));
         } else {
-          execute(call, exempt && !local ? inFlight.enter(call.info(), true, timeout) : Ticket.FREE, request);
+          execute(call, exempt && !local ? inFlight.enterExempt(call.info(), timeout) : Ticket.FREE, request);
         }
       }
     }
+  }
+
+  private Ticket enterWithoutFairness(ApiCall call, Duration timeout) {
+    return call.user().isIn(Names.MASTERS) ? inFlight.enterExempt(call.info(), timeout) : inFlight.enter(call.info());
   }
 
   private void execute(ApiCall call, Ticket ticket, Runnable request) {

@@ -42,13 +42,19 @@ final class InFlight {
     return new ConcurrencyLimit(executingMax == 0 ? Integer.MAX_VALUE : executingMax, waitingMax, time);
   }
 
-  /**
-   * Admits, queues or rejects a request. Only exempt ones wait, because Kubernetes never rejects those. A health check
-   * behind other requests could get the server restarted. Thread-safe.
-   */
-  Ticket enter(RequestInfo info, boolean exempt, Duration timeout) {
-    var kind = kind(info);
-    return (info.isHealthCheck() ? healthChecks : exempt ? kind.exempt() : kind.others()).enter(timeout);
+  /** Admits or rejects a request. Thread-safe. */
+  Ticket enter(RequestInfo info) {
+    return limitOf(info, kind(info).others()).enter(Duration.ZERO);
+  }
+
+  /** Lets an exempt request wait, because Kubernetes never rejects those. Thread-safe. */
+  Ticket enterExempt(RequestInfo info, Duration timeout) {
+    return limitOf(info, kind(info).exempt()).enter(timeout);
+  }
+
+  /** A health check behind other requests could get the server restarted. */
+  private ConcurrencyLimit limitOf(RequestInfo info, ConcurrencyLimit usual) {
+    return info.isHealthCheck() ? healthChecks : usual;
   }
 
   /** Counts a request while it runs. Thread-safe. */

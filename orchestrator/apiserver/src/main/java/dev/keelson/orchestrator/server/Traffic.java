@@ -15,14 +15,12 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /** Applies flow control and timeouts to requests, and records their metrics. Thread-safe. */
 final class Traffic implements AutoCloseable {
   private static final String APPLY = "application/apply-patch+yaml";
-  private static final Set<String> STREAMS = Set.of("exec", "attach", "portforward", "proxy", "log");
 
   private final FlowControl flowControl;
   private final Deadlines deadlines = new Deadlines();
@@ -38,30 +36,27 @@ final class Traffic implements AutoCloseable {
 
   /** Runs a request. Watches and streams have no timeout, and streams never wait for seats. */
   void run(ApiCall call, Flow flow, Runnable request) {
-    if (isStream(call)) {
+    if (call.info().isStream()) {
       runLong(call, request);
     } else if (call.info().verb().equals("watch")) {
-      queue(call, flow, () -> runLong(call, request));
+      queue(call, flow, Deadlines.REQUEST_TIMEOUT, () -> runLong(call, request));
     } else {
       // WaitTimer is on the wall clock, whose steps must not time a request out.
       long arrived = SystemTime.CLOCK.monotonicNanos();
-      queue(call, flow, () -> {
-        if (deadlines.run(call, Duration.ofNanos(SystemTime.CLOCK.monotonicNanos() - arrived), request)) {
+      var timeout = Deadlines.limit(call);
+      queue(call, flow, timeout, () -> {
+        if (deadlines.run(call, timeout, Duration.ofNanos(SystemTime.CLOCK.monotonicNanos() - arrived), request)) {
           metrics.terminated(call.info(), 504);
         }
       });
     }
   }
 
-  private static boolean isStream(ApiCall call) {
-    return call.info().target().filter(target -> STREAMS.contains(target.subresource())).isPresent();
-  }
-
-  private void queue(ApiCall call, Flow flow, Runnable request) {
+  private void queue(ApiCall call, Flow flow, Duration timeout, Runnable request) {
     var started = new AtomicBoolean();
     WaitTimer.begin();
     try {
-      flowControl.run(call, flow, () -> {
+      flowControl.run(call, flow, timeout, () -> {
         WaitTimer.end();
         started.set(true);
         request.run();
@@ -90,9 +85,8 @@ final class Traffic implements AutoCloseable {
   }
 
   void ended(ApiCall call, Duration took, Duration waited) {
-    boolean longRunning = isStream(call) || call.info().verb().equals("watch");
     metrics.ended(call.info(), call.contentType().equals(APPLY), call.status(), took,
-        longRunning ? Optional.empty() : Optional.of(took.minus(waited)));
+        call.info().isLongRunning() ? Optional.empty() : Optional.of(took.minus(waited)));
   }
 
   List<Family> families() {

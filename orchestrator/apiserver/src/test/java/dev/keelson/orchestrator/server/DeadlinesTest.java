@@ -32,13 +32,17 @@ final class DeadlinesTest {
     return new ApiCall(http, RequestReader.read(http), User.ANONYMOUS, "id");
   }
 
+  private void run(ApiCall call, Duration queued, Runnable request) {
+    deadlines.run(call, Deadlines.limit(call), queued, request);
+  }
+
   @ParameterizedTest
   @CsvSource({"1ms, PT0S", "60s, PT60S"})
   @Timeout(30)
   void a_request_without_end_is_interrupted_and_its_client_reported(String timeout, Duration queued) {
     var http = FakeCall.get("/api/v1/pods?timeout=" + timeout);
     var call = call(http);
-    deadlines.run(call, queued, () -> {
+    run(call, queued, () -> {
       try {
         new CountDownLatch(1).await();
       } catch (InterruptedException late) {
@@ -53,9 +57,9 @@ final class DeadlinesTest {
   @Test
   void a_request_in_time_is_left_alone() {
     var http = FakeCall.get("/api/v1/pods?timeout=30s");
-    deadlines.run(call(http), Duration.ZERO, () -> call(http).replyBytes(200, "text/plain", new byte[0]));
+    run(call(http), Duration.ZERO, () -> call(http).replyBytes(200, "text/plain", new byte[0]));
     assertEquals(200, http.status());
-    assertThrows(Refusal.class, () -> deadlines.run(call(http), Duration.ZERO, () -> {
+    assertThrows(Refusal.class, () -> run(call(http), Duration.ZERO, () -> {
       throw Refusals.noSuchResource();
     }));
   }
@@ -66,7 +70,7 @@ final class DeadlinesTest {
   void an_answer_that_nobody_reads_is_broken_off() throws IOException {
     var call = call(FakeCall.get("/api/v1/pods?timeout=1ms"));
     var answer = call.stream(200, "application/json");
-    deadlines.run(call, Duration.ZERO, () -> {
+    run(call, Duration.ZERO, () -> {
       try (answer) {
         answer.write(new byte[1 << 20]);
       } catch (IOException broken) {
@@ -80,7 +84,7 @@ final class DeadlinesTest {
   @CsvSource({"soon,time: invalid duration \"soon\"", "30,time: missing unit in duration \"30\""})
   void what_is_no_duration_is_refused_in_gos_words(String timeout, String complaint) {
     var refusal = assertThrows(Refusal.class,
-        () -> deadlines.run(call(FakeCall.get("/api/v1/pods?timeout=" + timeout)), Duration.ZERO, () -> { }));
+        () -> Deadlines.limit(call(FakeCall.get("/api/v1/pods?timeout=" + timeout))));
     assertEquals("invalid timeout specified in the request URL - " + complaint, refusal.text());
   }
 }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -18,19 +17,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ExemptRequestsTest {
   private static final String PATH = "/keelson/v1/held";
 
+  private final CompletableFuture<Void> executing = new CompletableFuture<>();
+  private final CompletableFuture<Void> release = new CompletableFuture<>();
+
+  @TempDir
+  Path directory;
+
   @ParameterizedTest
   @ValueSource(strings = {"--enable-client-pacing=false", "--enable-priority-and-fairness=false"})
   @Timeout(120)
-  void excess_requests_wait_and_health_checks_pass_them(String flag, @TempDir Path directory) throws Exception {
-    var release = new CompletableFuture<Void>();
-    try (var api = new AuditedApi(directory, "rules: [{level: None}]", "--max-requests-inflight=1", flag)) {
-      api.routes().add("GET", PATH, call -> {
-        release.join();
-        call.replyBytes(200, "text/plain", new byte[0]);
-      });
-      List<CompletableFuture<Integer>> statuses = Stream.generate(() -> api.client
-          .sendAsync(api.request("held", "alice", "GET " + PATH, "").build(), BodyHandlers.discarding())
-          .thenApply(HttpResponse::statusCode)).limit(12).toList();
+  void excess_requests_wait_and_health_checks_pass_them(String flag) throws Exception {
+    try (var api = start(flag)) {
+      var statuses = Stream.generate(() -> sendHeld(api, "alice")).limit(12).toList();
       try {
         assertEquals(429, CompletableFuture.anyOf(statuses.toArray(CompletableFuture[]::new)).get());
         assertEquals(200, api.send(api.request("live", "alice", "GET /livez", "")).statusCode());
@@ -43,18 +41,9 @@ final class ExemptRequestsTest {
 
   @Test
   @Timeout(120)
-  void without_fairness_other_users_have_a_limit_of_their_own_and_no_queue(@TempDir Path directory) throws Exception {
-    var executing = new CompletableFuture<Void>();
-    var release = new CompletableFuture<Void>();
-    try (var api = new AuditedApi(directory, "rules: [{level: None}]", "--max-requests-inflight=1",
-        "--enable-priority-and-fairness=false", "--authorization-mode=AlwaysAllow")) {
-      api.routes().add("GET", PATH, call -> {
-        executing.complete(null);
-        release.join();
-        call.replyBytes(200, "text/plain", new byte[0]);
-      });
-      var held = api.client.sendAsync(
-          api.request("held", "bob", "GET " + PATH, "").build(), BodyHandlers.discarding());
+  void without_fairness_other_users_have_a_limit_of_their_own_and_no_queue() throws Exception {
+    try (var api = start("--enable-priority-and-fairness=false", "--authorization-mode=AlwaysAllow")) {
+      var held = sendHeld(api, "bob");
       try {
         executing.get();
         assertEquals(429, api.send(api.request("other", "bob", "GET /version", "")).statusCode());
@@ -63,7 +52,24 @@ final class ExemptRequestsTest {
       } finally {
         release.complete(null);
       }
-      assertEquals(200, held.get().statusCode());
+      assertEquals(200, held.get());
     }
+  }
+
+  private AuditedApi start(String... flags) throws Exception {
+    var api = new AuditedApi(directory, "rules: [{level: None}]",
+        Stream.concat(Stream.of("--max-requests-inflight=1"), Stream.of(flags)).toArray(String[]::new));
+    api.routes().add("GET", PATH, call -> {
+      executing.complete(null);
+      release.join();
+      call.replyBytes(200, "text/plain", new byte[0]);
+    });
+    return api;
+  }
+
+  /** Sends a request that executes until its release, and returns its status. */
+  private static CompletableFuture<Integer> sendHeld(AuditedApi api, String user) {
+    return api.client.sendAsync(api.request("held", user, "GET " + PATH, "").build(), BodyHandlers.discarding())
+        .thenApply(HttpResponse::statusCode);
   }
 }

@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.program.monitor;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.metrics.WorkMetrics;
+import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.zpages.ZPages;
 import dev.keelson.serving.http.HttpCall;
 import dev.keelson.serving.metrics.ProcessMetrics;
@@ -9,12 +10,10 @@ import dev.keelson.serving.metrics.Registry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** Serves the health, metrics and configuration of a program. Thread-safe. */
 public final class MonitorEndpoints {
   private static final String TEXT = "text/plain; charset=utf-8";
-  private static final Set<String> HEALTH = Set.of("/healthz", "/livez", "/readyz");
 
   private final Registry metrics;
   private final ObjectNode configuration;
@@ -30,7 +29,7 @@ public final class MonitorEndpoints {
   }
 
   static boolean isPublic(String path) {
-    return HEALTH.contains(path);
+    return RequestInfo.HEALTH_PATHS.contains(path);
   }
 
   /** Serves only health and metrics, for clients without credentials. */
