@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,18 +43,23 @@ final class AgentWatches implements AutoCloseable {
   private void watch(Transport connection, String resource) {
     try {
       var response = connection.open(new Transport.Request("GET", resource + "?watch=true", "", new byte[0]));
-      try (var events = response.body()) {
-        if (response.status() != 200) {
-          progress.accept("  a watch of %s got status %d".formatted(resource, response.status()));
-          return;
-        }
-        var buffer = new byte[16 << 10];
-        for (int count = events.read(buffer); count >= 0; count = events.read(buffer)) {
-          receivedBytes.add(count);
-        }
+      if (response.status() == 200) {
+        discard(response.body());
+      } else {
+        progress.accept("  a watch of %s got status %d".formatted(resource, response.status()));
+        response.body().close();
       }
     } catch (IOException | Unreachable _) {
       // The server is restarting.
+    }
+  }
+
+  private void discard(InputStream events) throws IOException {
+    try (events) {
+      var buffer = new byte[16 << 10];
+      for (int count = events.read(buffer); count >= 0; count = events.read(buffer)) {
+        receivedBytes.add(count);
+      }
     }
   }
 

@@ -186,10 +186,8 @@ final class FleetRun implements AutoCloseable {
     created += AFTER_RESTART.pods();
     // A restarted server is busy with all nodes at once.
     var _ = Wait.atMost(STEP_TIMEOUT).every(BETWEEN_PROBES).on(time)
-        .retrying(failed -> failed instanceof Refusal || failed instanceof Unreachable, () -> {
-          AFTER_RESTART.create(new RestClient(clients.getFirst()));
-          return AFTER_RESTART;
-        });
+        .retrying(failed -> failed instanceof Refusal || failed instanceof Unreachable,
+            () -> AFTER_RESTART.create(new RestClient(clients.getFirst())));
     census.await(created, STEP_TIMEOUT);
     results.accept("restart to " + AFTER_RESTART.pods() + " new pods Running, s", time.secondsSince(began));
     results.accept("after the restart: private MB", Memory.of(plane.pids(0)).privateBytes() / 1e6);

@@ -21,7 +21,8 @@ final class FleetWorkload {
 
   /** One Deployment. The first one in a namespace also creates the namespace. */
   record Application(String namespace, String name, int pods, boolean hasService, boolean isFirst) {
-    void create(ApiClient client) {
+    /** Returns false if the Deployment already exists. */
+    boolean create(ApiClient client) {
       if (isFirst) {
         var created = Namespace.empty();
         created.editMetadata().setName(namespace);
@@ -30,7 +31,7 @@ final class FleetWorkload {
       if (hasService) {
         client.createIfAbsent(ResourceTypes.SERVICES, namespace, Manifests.service(name));
       }
-      client.createIfAbsent(ResourceTypes.DEPLOYMENTS, namespace, Manifests.deployment(name, pods));
+      return client.createIfAbsent(ResourceTypes.DEPLOYMENTS, namespace, Manifests.deployment(name, pods));
     }
   }
 

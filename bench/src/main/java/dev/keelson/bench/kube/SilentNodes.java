@@ -5,7 +5,6 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
 import dev.keelson.orchestrator.client.https.Kubeconfig;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
-import dev.keelson.orchestrator.object.NodeConditions;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -26,7 +25,7 @@ final class SilentNodes implements AutoCloseable {
   }
 
   private static boolean isSilent(Node node) {
-    return node.status().condition("Ready").isPresent() && !NodeConditions.isReporting(node);
+    return node.status().condition("Ready").filter(ready -> ready.status().equals("Unknown")).isPresent();
   }
 
   int count() {

@@ -2,8 +2,6 @@ package dev.keelson.bench.peer;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -26,10 +24,9 @@ public record ProcReading(long cpuNanos, long compilerNanos, long pssBytes) {
     try {
       var compilerNanos = ThreadReading.ofProcess(pid).stream()
           .filter(thread -> COMPILER.matcher(thread.name()).matches()).mapToLong(ThreadReading::cpuNanos).sum();
-      return new ProcReading(ThreadReading.cpuNanos(Path.of("/proc", Long.toString(pid))), compilerNanos,
-          Memory.of(List.of(pid)).pssBytes());
+      return new ProcReading(ThreadReading.processCpuNanos(pid), compilerNanos, Memory.of(List.of(pid)).pssBytes());
     } catch (IOException e) {
-      throw new UncheckedIOException("process " + pid + " is gone", e);
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -37,11 +34,7 @@ public record ProcReading(long cpuNanos, long compilerNanos, long pssBytes) {
   public static long cpuNanosOf(List<Long> pids) throws IOException {
     long sum = 0;
     for (long pid : pids) {
-      try {
-        sum += ThreadReading.cpuNanos(Path.of("/proc", Long.toString(pid)));
-      } catch (NoSuchFileException gone) {
-        throw new IOException("process " + pid + " is gone", gone);
-      }
+      sum += ThreadReading.processCpuNanos(pid);
     }
     return sum;
   }

@@ -30,13 +30,25 @@ public record ThreadReading(long id, String name, long cpuNanos) {
         }
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("process " + pid + " is gone", e);
+      throw new UncheckedIOException(gone(pid, e));
     }
     return found;
   }
 
-  /** Returns the CPU time of a thread or process, given its directory in /proc. */
-  static long cpuNanos(Path home) throws IOException {
+  /** Returns the CPU time of all threads that a process has had. */
+  static long processCpuNanos(long pid) throws IOException {
+    try {
+      return cpuNanos(Path.of("/proc", Long.toString(pid)));
+    } catch (IOException e) {
+      throw gone(pid, e);
+    }
+  }
+
+  private static IOException gone(long pid, IOException cause) {
+    return new IOException("process " + pid + " is gone", cause);
+  }
+
+  private static long cpuNanos(Path home) throws IOException {
     var stat = Files.readString(home.resolve("stat"));
     var fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     return (Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS])) * TICK_NANOS;
