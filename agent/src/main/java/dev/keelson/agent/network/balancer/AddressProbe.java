@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,8 +83,8 @@ final class AddressProbe implements AutoCloseable {
     }
   }
 
-  synchronized boolean needsNic() {
-    return !targets.isEmpty();
+  synchronized Set<String> targets() {
+    return targets.values().stream().map(Target::address).collect(Collectors.toSet());
   }
 
   /** Whether this node is to announce the address in place of its owner. */

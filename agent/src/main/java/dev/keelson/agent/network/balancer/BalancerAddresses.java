@@ -1,25 +1,22 @@
 package dev.keelson.agent.network.balancer;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.keelson.agent.linux.EtherSocket;
 import dev.keelson.agent.linux.tool.ToolFailure;
-import dev.keelson.agent.network.firewall.Family;
-import dev.keelson.agent.network.firewall.NftSet;
 import dev.keelson.agent.network.firewall.RuleReporter;
-import dev.keelson.agent.network.firewall.RuleSet;
-import dev.keelson.agent.network.firewall.RuleSetBuilder;
 import dev.keelson.agent.network.firewall.RuleSync;
-import dev.keelson.agent.network.firewall.Tables;
 import dev.keelson.agent.network.service.ServiceCache;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.client.liveness.PeerReports;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Service;
+import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -53,10 +50,11 @@ public final class BalancerAddresses implements AutoCloseable {
   private final ServiceCache services;
   private final TypedInformer<Node> nodes;
   private final BalancerDevice device;
-  private final Tables tables;
+  private final HeldAddresses held;
   private final Announcement.FrameSender sender;
   private final RuleSync ruleSync;
   private final AddressProbe probe;
+  private final KnownNeighbours neighbours;
   private final RuleReporter reporter;
   /** Addresses that the kernel has refused and that were reported. They are retried in each round. */
   private final Set<String> refused = new HashSet<>();
@@ -64,10 +62,6 @@ public final class BalancerAddresses implements AutoCloseable {
   private final AtomicBoolean repeatIsDue = new AtomicBoolean();
   private final List<Runnable> subscriptions = new ArrayList<>();
   private volatile Peers peers = new Peers(Set.of(), Set.of());
-
-  /** The addresses that the device had last; empty if they are unknown, or after a failure. */
-  private Optional<Set<String>> held = Optional.empty();
-  private Optional<BalancerDevice.Nic> nic = Optional.empty();
 
   private record Peers(Set<String> silent, Set<String> responding) {}
 
@@ -79,9 +73,10 @@ public final class BalancerAddresses implements AutoCloseable {
     this.sender = sender;
     this.reporter = reporter;
     this.device = new BalancerDevice(settings.tools());
-    this.tables = new Tables(settings.tools());
+    this.held = new HeldAddresses(settings.tools());
     this.ruleSync = new RuleSync("load balancers", new SyncWork(), RESYNC_PERIOD, clock, reporter);
     this.probe = new AddressProbe(settings.tools(), ruleSync::requestSync);
+    this.neighbours = new KnownNeighbours(settings, probe::setNeighbours);
   }
 
   /**
@@ -169,101 +164,57 @@ public final class BalancerAddresses implements AutoCloseable {
 
   private final class SyncWork implements RuleSync.Work {
     @Override
-    public void apply() throws ToolFailure, InterruptedException {
+    public void apply() throws IOException, InterruptedException {
       reconcile(repeatIsDue.getAndSet(false));
     }
 
     @Override
-    public void rewrite() throws ToolFailure, InterruptedException {
-      tables.rewrite();
+    public void rewrite() throws IOException, InterruptedException {
+      held.rewriteFirewall();
+      neighbours.expire();
       reconcile(true);
     }
 
     @Override
     public boolean isIntact() {
-      return tables.isIntact();
+      return held.isIntact();
     }
   }
 
-  private void reconcile(boolean reannounce) throws ToolFailure, InterruptedException {
+  private void reconcile(boolean reannounce) throws IOException, InterruptedException {
     var owners = wanted();
-    var wanted = owners.keySet();
-    refused.retainAll(wanted);
-    var known = probe.needsNic() && (reannounce || nic.isEmpty()) ? findNeighbours() : Optional.<Neighbours>empty();
-    if (!reannounce && held.equals(Optional.of(wanted))) {
-      return;
+    refused.retainAll(owners.keySet());
+    if (reannounce) {
+      held.recheck();
     }
-    held = Optional.empty();
+    var standby = probe.targets();
+    var change = held.update(owners.keySet(), standby);
+    change.removed().forEach(address -> LOG.info("Stopped announcing load balancer IP {}", address));
+    change.added().forEach(address -> LOG.info("Announcing load balancer IP {}", address));
+    change.refused().forEach((address, failed) -> report(address, requireNonNull(owners.remove(address)), failed));
+    if (!change.added().isEmpty()) {
+      repeatLater();
+    }
+    if (!reannounce) {
+      owners.keySet().retainAll(Set.copyOf(change.added()));
+    }
     try {
-      var present = device.addresses();
-      if (!wanted.isEmpty() || !present.isEmpty()) {
-        firewall(wanted); // before traffic for the addresses arrives
-        var former = present.stream().filter(address -> !wanted.contains(address)).toList();
-        for (var address : former) {
-          device.remove(address);
-          LOG.info("Stopped announcing load balancer IP {}", address);
-        }
-        var announced = new TreeMap<String, Service>();
-        for (var each : owners.entrySet()) {
-          if (present.contains(each.getKey()) ? reannounce : add(each.getKey(), each.getValue())) {
-            announced.put(each.getKey(), each.getValue());
-          }
-        }
-        if (!announced.isEmpty()) {
-          announce(announced, known.isPresent() ? known : readNeighbours());
-        }
-        if (nic.isPresent()) {
-          new HandBack(nic.get(), settings.tools(), sender).announce(former, probe::holder);
-        }
-        if (wanted.isEmpty()) { // so that nothing is left when the load balancer is turned off
-          device.delete();
-          for (var family : Family.values()) {
-            tables.remove(firewall(family, wanted));
-          }
-        }
+      if (!owners.isEmpty()) {
+        announce(owners);
+      } else if (!standby.isEmpty() && (reannounce || neighbours.card().isEmpty())) {
+        neighbours.refresh(); // for the probe
       }
-      held = Optional.of(wanted);
-    } catch (ToolFailure failed) {
-      throw failed;
+      if (neighbours.card().isPresent()) {
+        new HandBack(neighbours.card().get(), settings.tools(), sender).announce(change.removed(), probe::holder);
+      }
     } catch (IOException failed) {
-      LOG.warn("Failed to announce load balancer IPs on the network: {}", failed.getMessage());
+      LOG.warn("Failed to announce or probe load balancer IPs on the network: {}", failed.getMessage());
     }
   }
 
   /** Returns the MAC address that answered this node's last probe. Only tests use it. */
   Optional<String> probedHolder(String address) {
     return probe.holder(address);
-  }
-
-  private Optional<Neighbours> findNeighbours() throws InterruptedException {
-    try {
-      return readNeighbours();
-    } catch (IOException failed) {
-      LOG.warn("Failed to find the network interface for probing load balancer IPs: {}", failed.getMessage());
-      return Optional.empty();
-    }
-  }
-
-  private Optional<Neighbours> readNeighbours() throws IOException, InterruptedException {
-    nic = device.findNic(settings.nodeAddress());
-    var neighbours = nic.isEmpty() ? Optional.<Neighbours>empty()
-        : Optional.of(Neighbours.of(nic.get(), Family.of(settings.nodeAddress()), settings.tools()));
-    probe.setNeighbours(neighbours);
-    return neighbours;
-  }
-
-  /** Returns whether the kernel accepted the address. */
-  private boolean add(String address, Service service) throws InterruptedException {
-    try {
-      device.add(address);
-      refused.remove(address);
-      LOG.info("Announcing load balancer IP {}", address);
-      repeatLater();
-      return true;
-    } catch (ToolFailure failed) {
-      report(address, service, failed);
-      return false;
-    }
   }
 
   private void report(String address, Service service, ToolFailure failed) {
@@ -282,43 +233,24 @@ public final class BalancerAddresses implements AutoCloseable {
     ruleSync.requestSync();
   }
 
-  private void announce(Map<String, Service> addresses, Optional<Neighbours> found)
-      throws IOException, InterruptedException {
-    var neighbours = found
-        .orElseThrow(() -> new IOException("no network interface has the node's address " + settings.nodeAddress()));
+  private void announce(Map<String, Service> addresses) throws IOException, InterruptedException {
     // A node that receives nothing does not learn that another holds the address, and would draw its clients away.
     boolean isolated = !neighbours.anyResponds();
-    for (var each : addresses.entrySet()) {
-      var address = each.getKey();
-      try {
-        device.addNdpProxy(neighbours.card(), address);
-        if (!isolated) {
-          sender.send(neighbours.card().device(), Announcement.of(neighbours.card().address(), address));
-        }
-        refused.remove(address);
-      } catch (ToolFailure failed) { // as with an IPv6 address on an interface without IPv6; the node stays Ready
-        report(address, each.getValue(), failed);
+    var card = neighbours.card()
+        .orElseThrow(() -> new IOException("no network interface has the node's address " + settings.nodeAddress()));
+    var usable = new TreeMap<>(addresses);
+    var ipv6 = addresses.keySet().stream().filter(IpSyntax::isV6).toList();
+    try {
+      device.addNdpProxies(card, ipv6);
+    } catch (ToolFailure failed) { // as on an interface without IPv6; the node stays Ready
+      ipv6.forEach(address -> report(address, requireNonNull(usable.remove(address)), failed));
+    }
+    refused.removeAll(usable.keySet());
+    if (!isolated) {
+      for (var address : usable.keySet()) {
+        sender.send(card.device(), Announcement.of(card.address(), address));
       }
     }
-  }
-
-  /** Keeps the node's own programs that listen on all interfaces from being reached at these addresses. */
-  private void firewall(Set<String> addresses) throws ToolFailure, InterruptedException {
-    for (var family : Family.values()) {
-      var own = addresses.stream().filter(address -> Family.of(address) == family).toList();
-      if (family == Family.IPV4 || tables.has(family) || !own.isEmpty()) { // a node may have no such addresses at all
-        tables.apply(firewall(family, own));
-      }
-    }
-  }
-
-  private static RuleSet firewall(Family family, Collection<String> addresses) {
-    var draft = new RuleSetBuilder("keelson-balancers", family);
-    draft.container("addresses", NftSet.set("ADDRESS"));
-    addresses.forEach(address -> draft.put("addresses", address));
-    draft.baseChain("input", "filter hook input priority 0", List.of(family.ip() + " daddr @addresses meta l4proto != "
-        + (family == Family.IPV4 ? "icmp" : "ipv6-icmp") + " ct status ! dnat " + draft.rejectVerdict()));
-    return draft.build();
   }
 
   @Override
@@ -326,15 +258,15 @@ public final class BalancerAddresses implements AutoCloseable {
     subscriptions.forEach(Runnable::run);
     ruleSync.close();
     probe.close();
-    probe.standIns().forEach(this::release);
+    release(probe.standIns());
   }
 
-  /** Drops an address that this node stands in for: without probes, it would not notice that the owner is back. */
-  private void release(String address) {
+  /** Drops the addresses that this node stands in for: without probes, it would not notice that an owner is back. */
+  private void release(List<String> addresses) {
     try {
-      device.remove(address);
+      device.remove(addresses);
     } catch (IOException failed) {
-      LOG.warn("Failed to stop announcing load balancer IP {}: {}", address, failed.getMessage());
+      LOG.warn("Failed to stop announcing load balancer IPs {}: {}", addresses, failed.getMessage());
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -3,13 +3,15 @@ package dev.keelson.agent.network.balancer;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
-import dev.keelson.agent.network.firewall.Family;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Manages the network device that holds the load balancer IPs which this node announces. Linux answers ARP for them on
@@ -37,49 +39,61 @@ final class BalancerDevice {
 
   /** Returns the device's addresses, in the form of {@link IpSyntax#text}. */
   Set<String> addresses() throws IOException, InterruptedException {
+    return find().orElse(Set.of());
+  }
+
+  /** Like {@link #addresses}, but empty if there is no device. */
+  Optional<Set<String>> find() throws IOException, InterruptedException {
     return tools.readJson("ip", "-j", "addr", "show").valueStream()
-        .filter(link -> link.path("ifname").asText().equals(NAME))
-        .flatMap(link -> link.path("addr_info").valueStream())
-        .filter(each -> !each.path("scope").asText().equals("link")) // each device has an IPv6 link-local one
-        .flatMap(each -> IpSyntax.parse(each.path("local").asText()).stream()).map(IpSyntax::text)
-        .collect(Collectors.toCollection(TreeSet::new));
+        .filter(link -> link.path("ifname").asText().equals(NAME)).findFirst()
+        .map(link -> link.path("addr_info").valueStream()
+            .filter(each -> !each.path("scope").asText().equals("link")) // each device has an IPv6 link-local one
+            .flatMap(each -> IpSyntax.parse(each.path("local").asText()).stream()).map(IpSyntax::text)
+            .collect(Collectors.toCollection(TreeSet::new)));
   }
 
-  void add(String address) throws ToolFailure, InterruptedException {
-    try {
-      tools.run("ip", "link", "show", "dev", NAME);
-    } catch (ToolFailure missing) {
-      tools.run("ip", "link", "add", NAME, "type", "bridge");
-    }
-    tools.run("ip", "link", "set", NAME, "up");
-    if (Family.of(address) == Family.IPV4) {
-      tools.run("ip", "addr", "replace", address + "/32", "dev", NAME);
-    } else { // usable at once, and never the source address of the node's own packets
-      tools.run("ip", "addr", "replace", address + "/128", "dev", NAME, "nodad", "preferred_lft", "0");
-    }
+  void create() throws ToolFailure, InterruptedException {
+    tools.run("ip", "link", "add", NAME, "type", "bridge");
   }
 
-  /** Adds a proxy NDP entry on the interface for an IPv6 address. Idempotent. */
-  void addNdpProxy(Nic nic, String address) throws ToolFailure, InterruptedException {
-    if (Family.of(address) == Family.IPV6) {
+  void add(Collection<String> addresses) throws ToolFailure, InterruptedException {
+    if (addresses.isEmpty()) {
+      return;
+    }
+    // An IPv6 address is usable at once, and never the source address of the node's own packets.
+    runBatch(Stream.concat(Stream.of("link set " + NAME + " up"), addresses.stream().map(address ->
+        "addr replace " + onDevice(address) + (IpSyntax.isV6(address) ? " nodad preferred_lft 0" : ""))));
+  }
+
+  /** Adds proxy NDP entries for IPv6 addresses on the interface. Idempotent. */
+  void addNdpProxies(Nic nic, List<String> addresses) throws ToolFailure, InterruptedException {
+    if (!addresses.isEmpty()) {
       // The proxy delay of up to a second lets other hosts answer first, but no other host has the address.
       tools.run("sysctl", "-q", "-w", "net/ipv6/conf/" + nic.name() + "/proxy_ndp=1",
           "net/ipv6/neigh/" + nic.name() + "/proxy_delay=0");
-      tools.run("ip", "neigh", "replace", "proxy", address, "dev", nic.name());
+      runBatch(addresses.stream().map(address -> "neigh replace proxy " + address + " dev " + nic.name()));
     }
   }
 
-  void remove(String address) throws IOException, InterruptedException {
-    if (Family.of(address) == Family.IPV4) {
-      tools.run("ip", "addr", "del", address + "/32", "dev", NAME);
+  void remove(Collection<String> addresses) throws IOException, InterruptedException {
+    if (addresses.isEmpty()) {
       return;
     }
-    for (var each : tools.readJson("ip", "-j", "-6", "neigh", "show", "proxy")) {
-      if (each.path("dst").asText().equals(address)) {
-        tools.run("ip", "neigh", "del", "proxy", address, "dev", each.path("dev").asText());
-      }
-    }
-    tools.run("ip", "addr", "del", address + "/128", "dev", NAME);
+    var proxies = addresses.stream().anyMatch(IpSyntax::isV6)
+        ? tools.readJson("ip", "-j", "-6", "neigh", "show", "proxy").valueStream() : Stream.<JsonNode>empty();
+    runBatch(Stream.concat(
+        proxies.filter(each -> addresses.contains(each.path("dst").asText()))
+            .map(each -> "neigh del proxy " + each.path("dst").asText() + " dev " + each.path("dev").asText()),
+        addresses.stream().map(address -> "addr del " + onDevice(address))));
+  }
+
+  private static String onDevice(String address) {
+    return address + (IpSyntax.isV6(address) ? "/128" : "/32") + " dev " + NAME;
+  }
+
+  /** Runs all commands with one program, and fails afterwards if one has failed. */
+  private void runBatch(Stream<String> commands) throws ToolFailure, InterruptedException {
+    tools.runWithInput(commands.collect(Collectors.joining("\n", "", "\n")), "ip", "-force", "-batch", "-");
   }
 
   void delete() throws IOException, InterruptedException {

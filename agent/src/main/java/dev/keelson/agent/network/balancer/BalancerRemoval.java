@@ -9,9 +9,7 @@ public final class BalancerRemoval {
 
   public static void remove(Tools tools) throws IOException, InterruptedException {
     var device = new BalancerDevice(tools);
-    for (var address : device.addresses()) {
-      device.remove(address);
-    }
+    device.remove(device.addresses());
     device.delete();
   }
 }

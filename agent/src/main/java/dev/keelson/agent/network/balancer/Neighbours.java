@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +39,11 @@ record Neighbours(BalancerDevice.Nic card, List<InetAddress> addresses, Tools to
 
   /** Whether any of the machines responds; true if there are none. Blocks for up to a quarter of a second. */
   boolean anyResponds() throws IOException, InterruptedException {
-    return new AddressQuery(card, tools).resolve(addresses, 1).map(replies -> !replies.isEmpty()).orElse(true);
+    return probe().orElse(true);
+  }
+
+  /** Like {@link #anyResponds}, but empty if no machine could be asked. */
+  Optional<Boolean> probe() throws IOException, InterruptedException {
+    return new AddressQuery(card, tools).resolve(addresses, 1).map(replies -> !replies.isEmpty());
   }
 }

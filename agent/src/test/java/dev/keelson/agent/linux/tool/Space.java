@@ -51,6 +51,11 @@ public record Space(String name) {
         flag.toString());
   }
 
+  /** The same, and appends the name of each program to a file. */
+  public Tools toolsLoggingTo(Path log) {
+    return tools().wrappedBy("sh", "-c", "echo \"$5\" >>\"$0\"; \"$@\"", log.toString());
+  }
+
   /** The same with the programs of this directory first in the path. */
   public Tools toolsWithPrograms(Path directory) {
     return tools().wrappedBy("env", "PATH=" + directory + ":" + System.getenv("PATH"));
