@@ -71,7 +71,8 @@ final class Standby {
       rivalReplies++;
       rivalMisses = 0;
       int repliesToYield = ownMac.compareTo(replyMac.get()) < 0 ? 3 * RIVAL_REPLIES_MAX : RIVAL_REPLIES_MAX;
-      if (!active || rank > 1 || holder.isEmpty() || replyMac.equals(holder) || rivalReplies >= repliesToYield) {
+      boolean isOwner = holder.isEmpty() ? !ownerUnreachable : replyMac.equals(holder);
+      if (!active || rank > 1 || isOwner || rivalReplies >= repliesToYield) {
         holder = replyMac;
         active = false;
         misses = 0;

@@ -12,13 +12,15 @@ class StandbyTest {
   /**
    * One character for each probe: o = the owner replies, b or r = a rival does, . = nobody, x = it was not sent, v =
    * another successor vouches for the owner, d = nobody replies and this node receives nothing, u = nobody replies and
-   * the owner's pods are unreachable.
+   * the owner's pods are unreachable, B = a rival replies while they are.
    */
   @ParameterizedTest(name = "{3}")
   @CsvSource({
       "1, ...................., --------------------, an address that never replied is in another network",
       "1, uuuuuuuo.,            -----AA--,            unless its owner is unreachable as after a power cut of all",
       "1, uuuuuuu..,            -----AA--,            and only for that time",
+      "1, uuuuuuBuu,            -----AAAA,            a rival that yields is not taken for that owner",
+      "1, uuuuuuBBBB,           -----AAAA-,           but one that insists wins",
       "1, o.....o.....o,        -------------,        lost probes change nothing",
       "1, oxxxxxxxxxx,          -----------,          a probe that was not sent is no miss",
       "1, o.......o.,           ------AA--,           the first successor stands in until the owner is back",
@@ -38,7 +40,7 @@ class StandbyTest {
     var standby = new Standby();
     var states = new StringBuilder();
     probes.chars().forEach(probe -> {
-      standby.setOwnerUnreachable(probe == 'u');
+      standby.setOwnerUnreachable(probe == 'u' || probe == 'B');
       if (probe != 'x') {
         standby.probeSent();
       }
