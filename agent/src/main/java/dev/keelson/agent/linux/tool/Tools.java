@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.keelson.agent.linux.NetworkNamespace;
 import dev.keelson.base.worker.Threads;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Runs programs, and blocks until they have finished. Immutable; the callers are virtual threads. */
@@ -36,6 +39,10 @@ public final class Tools {
   private final Optional<String> namespace;
 
   private record Printed(String output, String errors) {}
+
+  private interface OutputReader {
+    String read(InputStream stream) throws IOException;
+  }
 
   /** @param prefix the words before every command line, for example to enter another namespace */
   Tools(List<String> prefix) {
@@ -88,7 +95,7 @@ public final class Tools {
    */
   public JsonNode readJson(String... command) throws IOException, InterruptedException {
     for (int dump = 0; dump < DUMPS_MAX; dump++) {
-      var printed = finish(start(new ProcessBuilder(), command), "", command);
+      var printed = execute(new ProcessBuilder(), "", Tools::read, command);
       if (!printed.errors().contains(INTERRUPTED_DUMP)) {
         return JSON.readTree(printed.output());
       }
@@ -98,10 +105,17 @@ public final class Tools {
 
   /** Like {@link #run}, with {@code input} on the program's standard input. */
   public String runWithInput(String input, String... command) throws ToolFailure, InterruptedException {
-    return finish(start(command), input, command).output();
+    return execute(new ProcessBuilder().redirectErrorStream(true), input, Tools::read, command).output();
   }
 
-  private Printed finish(Process process, String input, String... command) throws ToolFailure, InterruptedException {
+  /** Runs a program, and returns only some lines of its output, so that a long listing needs little memory. */
+  public String readLines(Predicate<String> wanted, String... command) throws ToolFailure, InterruptedException {
+    return execute(new ProcessBuilder(), "", stream -> readSome(stream, wanted), command).output();
+  }
+
+  private Printed execute(ProcessBuilder builder, String input, OutputReader reader, String... command)
+      throws ToolFailure, InterruptedException {
+    var process = start(builder, command);
     var overdue = new CompletableFuture<Boolean>().completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS);
     var _ = overdue.thenAccept(timedOut -> {
       if (timedOut) {
@@ -111,8 +125,9 @@ public final class Tools {
     try {
       // Write on another thread: a program that fills its output before reading all input would deadlock.
       Threads.start("input of " + command[0], () -> write(process.getOutputStream(), input));
-      var errors = Threads.submit("errors of " + command[0], () -> read(process.getErrorStream()));
-      var printed = new Printed(read(process.getInputStream()), errors.get());
+      var errors = builder.redirectErrorStream() ? CompletableFuture.completedFuture("")
+          : Threads.submit("errors of " + command[0], () -> read(process.getErrorStream()));
+      var printed = new Printed(reader.read(process.getInputStream()), errors.get());
       int code = process.waitFor();
       if (code != 0) {
         var end = overdue.isDone() ? " was killed after " + timeout.toSeconds() + " s" : " exited with code " + code;
@@ -151,6 +166,17 @@ public final class Tools {
 
   private static String read(InputStream stream) throws IOException {
     return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+  }
+
+  private static String readSome(InputStream stream, Predicate<String> wanted) throws IOException {
+    var lines = new StringBuilder();
+    var reader = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8));
+    for (var line = reader.readLine(); line != null; line = reader.readLine()) {
+      if (wanted.test(line)) {
+        lines.append(line).append('\n');
+      }
+    }
+    return lines.toString();
   }
 
   private static void write(OutputStream stream, String input) {

@@ -6,7 +6,6 @@ import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.firewall.Family;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -55,18 +54,21 @@ record Conntrack(Tools tools) {
   /** Resets the TCP connections to these endpoints, and lets attempts to connect choose another one. */
   void disconnect(Family family, Predicate<InetSocketAddress> endpoints) throws InterruptedException {
     var selection = List.of("-f", family == Family.IPV4 ? "ipv4" : "ipv6", "-p", "tcp", "--dst-nat");
-    var used = new HashSet<InetSocketAddress>();
-    for (var state : OPEN_STATES) {
-      try {
-        var listing = tools.run(words(List.of("conntrack", "-L"), selection, "--state", state).toArray(String[]::new));
-        TrackedConnection.parse(listing).map(TrackedConnection::endpoint).filter(endpoints).forEach(used::add);
-      } catch (ToolFailure failed) {
-        LOG.warn("Failed to list conntrack entries; connections to unreachable pods may hang: {}", failed.getMessage());
-      }
-    }
+    var used = listOpen(selection).map(TrackedConnection::endpoint).filter(endpoints).distinct().toList();
     for (var endpoint : used) {
       deleteEntries(words(List.of("-D"), selection, "--reply-src", endpoint.getAddress().getHostAddress(),
           "--reply-port-src", Integer.toString(endpoint.getPort())));
+    }
+  }
+
+  /** The kernel dumps its whole table for any state, so one listing serves all. */
+  private Stream<TrackedConnection> listOpen(List<String> selection) throws InterruptedException {
+    try {
+      return TrackedConnection.parse(tools.readLines(line -> OPEN_STATES.stream().anyMatch(line::contains),
+          words(List.of("conntrack", "-L"), selection).toArray(String[]::new)));
+    } catch (ToolFailure failed) {
+      LOG.warn("Failed to list conntrack entries; connections to unreachable pods may hang: {}", failed.getMessage());
+      return Stream.empty();
     }
   }
 

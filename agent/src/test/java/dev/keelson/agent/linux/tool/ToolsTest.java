@@ -36,6 +36,11 @@ final class ToolsTest {
   }
 
   @Test
+  void a_listing_can_be_filtered_by_line() throws Exception {
+    assertEquals("7\n", Tools.HOST.readLines("7"::equals, "sh", "-c", "seq 100000; echo 7 >&2"));
+  }
+
+  @Test
   void a_program_that_finishes_gives_its_output_or_its_exit_code() throws Exception {
     assertEquals("text", Tools.HOST.runWithInput("text", "cat"));
     var failure = assertThrows(ToolFailure.class, () -> Tools.HOST.run("sh", "-c", "echo no; exit 3"));
