@@ -10,8 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import dev.keelson.api.etcd.answer.EtcdError;
+import dev.keelson.api.etcd.client.MemberChannels;
 import dev.keelson.api.etcd.client.ResponseBudget;
 import dev.keelson.api.etcd.config.ConfigException;
+import dev.keelson.api.etcd.config.RemoteSettings;
 import dev.keelson.api.etcd.grpcproxy.GrpcProxy;
 import dev.keelson.api.proto.etcd.ClusterGrpc;
 import dev.keelson.api.proto.etcd.CompactionRequest;
@@ -46,9 +48,11 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.BlockingClientCall;
+import io.grpc.stub.ClientCalls;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -268,6 +272,17 @@ class GrpcProxyTest {
           Thread.onSpinWait();
         }
       });
+    }
+  }
+
+  @Test
+  void a_call_succeeds_although_its_endpoint_is_replaced_before_it_starts() throws Exception {
+    var remote = new RemoteSettings(List.of(URI.create(member.url())),
+        new RemoteSettings.Security("", "", "", false, ""), Duration.ZERO, Duration.ZERO, false);
+    try (var channels = MemberChannels.open(remote, 1 << 20)) {
+      var call = channels.newCall(KVGrpc.getRangeMethod(), CallOptions.DEFAULT);
+      channels.setEndpoints(List.of(URI.create("http://127.0.0.1:" + proxy.address().getPort())));
+      assertEquals(0, ClientCalls.blockingUnaryCall(call, key("absent").build()).getCount());
     }
   }
 

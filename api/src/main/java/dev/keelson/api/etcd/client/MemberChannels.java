@@ -42,6 +42,8 @@ public final class MemberChannels extends Channel implements AutoCloseable {
   private final AtomicInteger nextIndex = new AtomicInteger();
   private final AtomicLong reconnectedNanos = new AtomicLong(time.monotonicNanos());
   private volatile Map<URI, ManagedChannel> byEndpoint = Map.of();
+  /** The channels of the endpoints that the last change has removed. */
+  private List<ManagedChannel> retired = List.of();
   private boolean closed;
 
   private MemberChannels(RemoteSettings remote, ClientTls tls, int receiveBytesMax) {
@@ -77,7 +79,10 @@ public final class MemberChannels extends Channel implements AutoCloseable {
       next.put(url, requireNonNullElseGet(former.remove(url), () -> connect(url)));
     }
     byEndpoint = next;
-    former.values().forEach(ManagedChannel::shutdown);
+    retired.forEach(ManagedChannel::shutdown);
+    retired = List.copyOf(former.values());
+    // This closes their connections too, but accepts a call that has just chosen one of them.
+    retired.forEach(ManagedChannel::enterIdle);
   }
 
   private List<ManagedChannel> channels() {
@@ -165,5 +170,6 @@ public final class MemberChannels extends Channel implements AutoCloseable {
   public synchronized void close() {
     closed = true;
     channels().forEach(ManagedChannel::shutdownNow);
+    retired.forEach(ManagedChannel::shutdownNow);
   }
 }
