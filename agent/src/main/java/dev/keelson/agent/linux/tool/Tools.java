@@ -84,7 +84,10 @@ public final class Tools {
     return new Tools(prefix, limit, namespace);
   }
 
-  /** Runs a program and returns its output. A program that does not finish in time is killed, and counts as failed. */
+  /**
+   * Runs a program and returns its standard output. Only a failure has its errors. A program that does not finish in
+   * time is killed, and counts as failed.
+   */
   public String run(String... command) throws ToolFailure, InterruptedException {
     return runWithInput("", command);
   }
@@ -95,7 +98,7 @@ public final class Tools {
    */
   public JsonNode readJson(String... command) throws IOException, InterruptedException {
     for (int dump = 0; dump < DUMPS_MAX; dump++) {
-      var printed = execute(new ProcessBuilder(), "", Tools::read, command);
+      var printed = execute("", Tools::read, command);
       if (!printed.errors().contains(INTERRUPTED_DUMP)) {
         return JSON.readTree(printed.output());
       }
@@ -105,17 +108,24 @@ public final class Tools {
 
   /** Like {@link #run}, with {@code input} on the program's standard input. */
   public String runWithInput(String input, String... command) throws ToolFailure, InterruptedException {
-    return execute(new ProcessBuilder().redirectErrorStream(true), input, Tools::read, command).output();
+    return execute(input, Tools::read, command).output();
+  }
+
+  /** Runs commands of {@code ip} or {@code bridge} with one program, and fails afterwards if one has failed. */
+  public void runBatch(String program, List<String> commands) throws ToolFailure, InterruptedException {
+    if (!commands.isEmpty()) {
+      runWithInput(String.join("\n", commands) + "\n", program, "-force", "-batch", "-");
+    }
   }
 
   /** Runs a program, and returns only some lines of its output, so that a long listing needs little memory. */
   public String readLines(Predicate<String> wanted, String... command) throws ToolFailure, InterruptedException {
-    return execute(new ProcessBuilder(), "", stream -> readSome(stream, wanted), command).output();
+    return execute("", stream -> readSome(stream, wanted), command).output();
   }
 
-  private Printed execute(ProcessBuilder builder, String input, OutputReader reader, String... command)
+  private Printed execute(String input, OutputReader reader, String... command)
       throws ToolFailure, InterruptedException {
-    var process = start(builder, command);
+    var process = start(new ProcessBuilder(), command);
     var overdue = new CompletableFuture<Boolean>().completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS);
     var _ = overdue.thenAccept(timedOut -> {
       if (timedOut) {
@@ -125,8 +135,7 @@ public final class Tools {
     try {
       // Write on another thread: a program that fills its output before reading all input would deadlock.
       Threads.start("input of " + command[0], () -> write(process.getOutputStream(), input));
-      var errors = builder.redirectErrorStream() ? CompletableFuture.completedFuture("")
-          : Threads.submit("errors of " + command[0], () -> read(process.getErrorStream()));
+      var errors = Threads.submit("errors of " + command[0], () -> read(process.getErrorStream()));
       var printed = new Printed(reader.read(process.getInputStream()), errors.get());
       int code = process.waitFor();
       if (code != 0) {

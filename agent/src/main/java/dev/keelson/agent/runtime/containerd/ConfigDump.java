@@ -39,8 +39,7 @@ final class ConfigDump {
     var file = Files.createDirectories(scratch).resolve("check.toml");
     AtomicFile.writeSecret(file, text);
     try {
-      return Toml.parse(Tools.HOST.run("containerd", "--config", file.toString(), "config", "dump")
-          .replaceAll("(?m)^time=.*$", ""));
+      return Toml.parse(Tools.HOST.run("containerd", "--config", file.toString(), "config", "dump"));
     } finally {
       Files.deleteIfExists(file);
     }

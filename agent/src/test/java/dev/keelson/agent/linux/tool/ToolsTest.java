@@ -42,7 +42,7 @@ final class ToolsTest {
 
   @Test
   void a_program_that_finishes_gives_its_output_or_its_exit_code() throws Exception {
-    assertEquals("text", Tools.HOST.runWithInput("text", "cat"));
+    assertEquals("text", Tools.HOST.runWithInput("text", "sh", "-c", "echo warning >&2; cat"));
     var failure = assertThrows(ToolFailure.class, () -> Tools.HOST.run("sh", "-c", "echo no; exit 3"));
     assertEquals("sh -c echo no; exit 3 exited with code 3: no", failure.getMessage());
   }
