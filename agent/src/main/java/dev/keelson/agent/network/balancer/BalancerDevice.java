@@ -61,8 +61,8 @@ final class BalancerDevice {
       return;
     }
     // An IPv6 address is usable at once, and never the source address of the node's own packets.
-    runBatch(Stream.concat(Stream.of("link set " + NAME + " up"), addresses.stream().map(address ->
-        "addr replace " + onDevice(address) + (IpSyntax.isV6(address) ? " nodad preferred_lft 0" : ""))));
+    tools.runBatch("ip", Stream.concat(Stream.of("link set " + NAME + " up"), addresses.stream().map(address ->
+        "addr replace " + onDevice(address) + (IpSyntax.isV6(address) ? " nodad preferred_lft 0" : ""))).toList());
   }
 
   /** Adds proxy NDP entries for IPv6 addresses on the interface. Idempotent. */
@@ -71,29 +71,22 @@ final class BalancerDevice {
       // The proxy delay of up to a second lets other hosts answer first, but no other host has the address.
       tools.run("sysctl", "-q", "-w", "net/ipv6/conf/" + nic.name() + "/proxy_ndp=1",
           "net/ipv6/neigh/" + nic.name() + "/proxy_delay=0");
-      runBatch(addresses.stream().map(address -> "neigh replace proxy " + address + " dev " + nic.name()));
+      tools.runBatch("ip",
+          addresses.stream().map(address -> "neigh replace proxy " + address + " dev " + nic.name()).toList());
     }
   }
 
   void remove(Collection<String> addresses) throws IOException, InterruptedException {
-    if (addresses.isEmpty()) {
-      return;
-    }
     var proxies = addresses.stream().anyMatch(IpSyntax::isV6)
         ? tools.readJson("ip", "-j", "-6", "neigh", "show", "proxy").valueStream() : Stream.<JsonNode>empty();
-    runBatch(Stream.concat(
+    tools.runBatch("ip", Stream.concat(
         proxies.filter(each -> addresses.contains(each.path("dst").asText()))
             .map(each -> "neigh del proxy " + each.path("dst").asText() + " dev " + each.path("dev").asText()),
-        addresses.stream().map(address -> "addr del " + onDevice(address))));
+        addresses.stream().map(address -> "addr del " + onDevice(address))).toList());
   }
 
   private static String onDevice(String address) {
     return address + (IpSyntax.isV6(address) ? "/128" : "/32") + " dev " + NAME;
-  }
-
-  /** Runs all commands with one program, and fails afterwards if one has failed. */
-  private void runBatch(Stream<String> commands) throws ToolFailure, InterruptedException {
-    tools.runWithInput(commands.collect(Collectors.joining("\n", "", "\n")), "ip", "-force", "-batch", "-");
   }
 
   void delete() throws IOException, InterruptedException {

@@ -5,6 +5,7 @@ import dev.keelson.agent.linux.tool.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,22 +34,21 @@ public final class NetworkRemoval {
         tools.run("ip", family, "route", "flush", "proto", Routes.PROTOCOL);
       }
     }
-    var script = new StringBuilder();
+    var doomed = new ArrayList<String>();
     for (var link : tools.readJson("ip", "-j", "link", "show")) {
       var name = link.path("ifname").asText();
       // The kernel deletes the devices of a pod or the self-test some time after its namespace.
       if (link.path("master").asText().equals(CniConfiguration.BRIDGE)
           && (name.startsWith("veth") || name.startsWith("keelson-test"))) {
-        script.insert(0, "link del " + name + "\n");
+        doomed.addFirst(name);
       } else if (name.equals(CniConfiguration.BRIDGE) || Tunnel.isTunnelDevice(name) || name.equals(WireGuard.DEVICE)) {
-        script.append("link del ").append(name).append('\n');
+        doomed.add(name);
       }
     }
     try {
-      tools.runWithInput(script.toString(), "ip", "-force", "-batch", "-");
+      tools.runBatch("ip", doomed.stream().map(name -> "link del " + name).toList());
     } catch (IOException failed) {
-      if (tools.readJson("ip", "-j", "link", "show").findValuesAsText("ifname").stream()
-          .anyMatch(name -> script.indexOf("link del " + name + "\n") >= 0)) {
+      if (tools.readJson("ip", "-j", "link", "show").findValuesAsText("ifname").stream().anyMatch(doomed::contains)) {
         throw failed;
       }
     }

@@ -4,6 +4,7 @@ import dev.keelson.agent.linux.tool.ToolFailure;
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.network.podnetwork.PathProbe.Path;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,19 +51,18 @@ final class ProbeRoutes {
 
   private void write(Map<String, String> gateways, Map<String, String> before)
       throws ToolFailure, InterruptedException {
-    var bridge = new StringBuilder();
-    var ip = new StringBuilder();
+    var bridge = new ArrayList<String>();
+    var ip = new ArrayList<String>();
     gateways.forEach((network, gateway) -> {
       Tunnel.addPeer(gateway).forEach(command -> (command.getFirst().equals("ip") ? ip : bridge)
-          .append(String.join(" ", command.subList(1, command.size()))).append('\n'));
-      ip.append("""
-          route replace %1$s via %2$s table %3$d
-          route replace %1$s via %4$s dev %5$s onlink table %6$d
-          """.formatted(Tunnel.ownAddress(network), gateway, Path.DIRECT.port, Tunnel.hop(gateway),
-          Tunnel.device(gateway), Path.TUNNEL.port));
+          .add(String.join(" ", command.subList(1, command.size()))));
+      var own = Tunnel.ownAddress(network);
+      ip.add("route replace %s via %s table %d".formatted(own, gateway, Path.DIRECT.port));
+      ip.add("route replace %s via %s dev %s onlink table %d"
+          .formatted(own, Tunnel.hop(gateway), Tunnel.device(gateway), Path.TUNNEL.port));
     });
-    tools.runWithInput(bridge.toString(), "bridge", "-force", "-batch", "-");
-    tools.runWithInput(ip.toString(), "ip", "-force", "-batch", "-");
+    tools.runBatch("bridge", bridge);
+    tools.runBatch("ip", ip);
     for (var network : before.keySet()) {
       if (!gateways.containsKey(network)) {
         for (var path : Path.values()) {

@@ -135,7 +135,7 @@ final class TestPods implements AutoCloseable {
   /** Runs commands that fail if there is nothing to do, and ignores their errors. */
   private void runIgnoringErrors(String script) throws InterruptedException {
     try {
-      tools.runWithInput(script, "ip", "-force", "-batch", "-");
+      tools.runBatch("ip", script.lines().toList());
     } catch (ToolFailure expected) {
       LOG.debug("Ignoring errors for self-test devices that already exist or are already gone: {}",
           expected.getMessage());
