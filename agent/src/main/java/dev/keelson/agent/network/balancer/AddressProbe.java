@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,10 +80,6 @@ final class AddressProbe implements AutoCloseable {
       nic = now.map(Neighbours::card);
       closeSockets();
     }
-  }
-
-  synchronized Set<String> targets() {
-    return targets.values().stream().map(Target::address).collect(Collectors.toSet());
   }
 
   /** Whether this node is to announce the address in place of its owner. */

@@ -56,12 +56,18 @@ public final class BalancerAddresses implements AutoCloseable {
   private final AddressProbe probe;
   private final KnownNeighbours neighbours;
   private final RuleReporter reporter;
-  /** Addresses that the kernel has refused and that were reported. They are retried in each round. */
+  /** Addresses that the kernel has refused and that were reported. They are retried in each resync. */
   private final Set<String> refused = new HashSet<>();
   private final Set<ObjectKey> balancerServices = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean repeatIsDue = new AtomicBoolean();
   private final List<Runnable> subscriptions = new ArrayList<>();
   private volatile Peers peers = new Peers(Set.of(), Set.of());
+
+  /**
+   * @param owned the addresses to announce, each with its service
+   * @param standby the addresses that this node may have to take over
+   */
+  private record Assignment(Map<String, Service> owned, Map<String, AddressProbe.Succession> standby) {}
 
   private record Peers(Set<String> silent, Set<String> responding) {}
 
@@ -129,8 +135,7 @@ public final class BalancerAddresses implements AutoCloseable {
     }
   }
 
-  /** Returns the addresses to announce, each with its service. Also sets the addresses to probe. */
-  private Map<String, Service> wanted() {
+  private Assignment assignment() {
     var all = nodes.lister().all();
     var wanted = new TreeMap<String, Service>();
     var seen = peers;
@@ -158,8 +163,7 @@ public final class BalancerAddresses implements AutoCloseable {
         }
       }));
     }
-    probe.setTargets(successions);
-    return wanted;
+    return new Assignment(wanted, successions);
   }
 
   private final class SyncWork implements RuleSync.Work {
@@ -171,6 +175,7 @@ public final class BalancerAddresses implements AutoCloseable {
     @Override
     public void rewrite() throws IOException, InterruptedException {
       held.rewriteFirewall();
+      held.recheck();
       neighbours.expire();
       reconcile(true);
     }
@@ -182,31 +187,30 @@ public final class BalancerAddresses implements AutoCloseable {
   }
 
   private void reconcile(boolean reannounce) throws IOException, InterruptedException {
-    var owners = wanted();
-    refused.retainAll(owners.keySet());
-    if (reannounce) {
-      held.recheck();
-    }
-    var standby = probe.targets();
-    var change = held.update(owners.keySet(), standby);
+    var assignment = assignment();
+    var owned = assignment.owned;
+    probe.setTargets(assignment.standby);
+    refused.retainAll(owned.keySet());
+    var change = held.update(owned.keySet(), assignment.standby.keySet());
     change.removed().forEach(address -> LOG.info("Stopped announcing load balancer IP {}", address));
     change.added().forEach(address -> LOG.info("Announcing load balancer IP {}", address));
-    change.refused().forEach((address, failed) -> report(address, requireNonNull(owners.remove(address)), failed));
+    change.refused().forEach((address, failed) -> report(address, requireNonNull(owned.get(address)), failed));
     if (!change.added().isEmpty()) {
       repeatLater();
     }
-    if (!reannounce) {
-      owners.keySet().retainAll(Set.copyOf(change.added()));
-    }
+    var due = reannounce ? held.addresses() : change.added();
     try {
-      if (!owners.isEmpty()) {
-        announce(owners);
-      } else if (!standby.isEmpty() && (reannounce || neighbours.card().isEmpty())) {
+      if (!due.isEmpty()) {
+        announce(due, owned);
+      } else if (!assignment.standby.isEmpty() && (reannounce || neighbours.card().isEmpty())) {
         neighbours.refresh(); // for the probe
       }
       if (neighbours.card().isPresent()) {
         new HandBack(neighbours.card().get(), settings.tools(), sender).announce(change.removed(), probe::holder);
       }
+    } catch (ToolFailure failed) {
+      repeatIsDue.set(true); // for the retry, which finds nothing else to do
+      throw failed;
     } catch (IOException failed) {
       LOG.warn("Failed to announce or probe load balancer IPs on the network: {}", failed.getMessage());
     }
@@ -233,21 +237,22 @@ public final class BalancerAddresses implements AutoCloseable {
     ruleSync.requestSync();
   }
 
-  private void announce(Map<String, Service> addresses) throws IOException, InterruptedException {
+  private void announce(List<String> addresses, Map<String, Service> owned) throws IOException, InterruptedException {
     // A node that receives nothing does not learn that another holds the address, and would draw its clients away.
     boolean isolated = !neighbours.anyResponds();
     var card = neighbours.card()
         .orElseThrow(() -> new IOException("no network interface has the node's address " + settings.nodeAddress()));
-    var usable = new TreeMap<>(addresses);
-    var ipv6 = addresses.keySet().stream().filter(IpSyntax::isV6).toList();
+    var usable = addresses;
+    var ipv6 = addresses.stream().filter(IpSyntax::isV6).toList();
     try {
       device.addNdpProxies(card, ipv6);
     } catch (ToolFailure failed) { // as on an interface without IPv6; the node stays Ready
-      ipv6.forEach(address -> report(address, requireNonNull(usable.remove(address)), failed));
+      ipv6.forEach(address -> report(address, requireNonNull(owned.get(address)), failed));
+      usable = addresses.stream().filter(address -> !IpSyntax.isV6(address)).toList();
     }
-    refused.removeAll(usable.keySet());
+    usable.forEach(refused::remove);
     if (!isolated) {
-      for (var address : usable.keySet()) {
+      for (var address : usable) {
         sender.send(card.device(), Announcement.of(card.address(), address));
       }
     }

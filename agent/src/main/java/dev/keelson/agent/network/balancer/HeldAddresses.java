@@ -8,11 +8,13 @@ import dev.keelson.agent.network.firewall.RuleSet;
 import dev.keelson.agent.network.firewall.RuleSetBuilder;
 import dev.keelson.agent.network.firewall.Tables;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,88 +27,100 @@ final class HeldAddresses {
   private final Tables tables;
   /** The device's addresses; empty if there is no device. */
   private Optional<Set<String>> present = Optional.empty();
-  private boolean isPresentKnown;
+  /** What the last update achieved; empty if the device must be read. */
+  private Optional<Share> applied = Optional.empty();
+
+  /** @param standby the addresses that this node may have to take over */
+  private record Share(Set<String> wanted, Set<String> standby) {}
 
   /** @param refused the addresses that the kernel did not accept */
-  record Change(List<String> removed, List<String> added, Map<String, ToolFailure> refused) {}
+  record Change(List<String> removed, List<String> added, Map<String, ToolFailure> refused) {
+    static final Change NONE = new Change(List.of(), List.of(), Map.of());
+  }
 
   HeldAddresses(Tools tools) {
     this.device = new BalancerDevice(tools);
     this.tables = new Tables(tools);
   }
 
-  /** @param standby the addresses that this node may have to take over */
+  /** Does nothing if the sets are those of the last call. So a refused address waits for a {@link #recheck}. */
   Change update(Set<String> wanted, Set<String> standby) throws IOException, InterruptedException {
-    if (!isPresentKnown) {
+    var share = new Share(Set.copyOf(wanted), Set.copyOf(standby));
+    if (applied.isEmpty()) {
       present = device.find();
+    } else if (applied.get().equals(share)) {
+      return Change.NONE;
     }
-    isPresentKnown = false;
+    applied = Optional.empty();
     var before = present.orElse(Set.of());
     var expected = Stream.concat(wanted.stream(), standby.stream()).distinct().sorted().toList();
-    if (!expected.isEmpty()) {
-      prepare(expected);
+    Change change;
+    if (expected.isEmpty()) {
+      release();
+      change = new Change(without(before, wanted), List.of(), Map.of());
+    } else {
+      applyFirewall(expected);
+      change = hold(wanted);
     }
-    var refused = move(wanted, before);
-    if (expected.isEmpty() && present.isPresent()) {
-      removeDeviceAndFirewall();
-    }
-    var now = Set.copyOf(without(wanted, refused.keySet()));
-    present = expected.isEmpty() ? Optional.empty() : Optional.of(now);
-    isPresentKnown = true;
-    return new Change(without(before, now), without(now, before), refused);
+    applied = Optional.of(share);
+    return change;
   }
 
-  private void prepare(List<String> addresses) throws ToolFailure, InterruptedException {
+  private void applyFirewall(List<String> addresses) throws ToolFailure, InterruptedException {
     for (var family : Family.values()) {
       var own = addresses.stream().filter(address -> Family.of(address) == family).toList();
       if (family == Family.IPV4 || tables.has(family) || !own.isEmpty()) { // a node may have no such addresses at all
         tables.apply(firewall(family, own));
       }
     }
-    if (present.isEmpty()) {
-      device.create();
-    }
   }
 
-  /** Returns the addresses that the kernel has refused. */
-  private Map<String, ToolFailure> move(Set<String> wanted, Set<String> before)
-      throws IOException, InterruptedException {
-    try {
-      device.remove(without(before, wanted));
-      device.add(without(wanted, before));
-      return Map.of();
-    } catch (ToolFailure _) { // an address is bad, or another program has changed the device
-      return moveOneByOne(wanted);
-    }
-  }
-
-  private Map<String, ToolFailure> moveOneByOne(Set<String> wanted) throws IOException, InterruptedException {
-    var found = device.find();
-    if (found.isEmpty()) {
-      device.create();
-    }
-    var before = found.orElse(Set.of());
-    device.remove(without(before, wanted));
+  private Change hold(Set<String> wanted) throws IOException, InterruptedException {
+    var before = present.orElse(Set.of());
+    var added = without(wanted, before);
     var refused = new HashMap<String, ToolFailure>();
-    for (var address : without(wanted, before)) {
-      try {
-        device.add(List.of(address));
-      } catch (ToolFailure failed) {
-        refused.put(address, failed);
+    try {
+      keepOnly(wanted);
+      device.add(added);
+    } catch (ToolFailure _) { // an address is bad, or another program has changed the device
+      present = device.find();
+      var kept = present.orElse(Set.of()).stream().filter(before::contains).collect(Collectors.toSet());
+      keepOnly(wanted);
+      added = without(wanted, kept);
+      for (var address : added) {
+        try {
+          device.add(List.of(address));
+        } catch (ToolFailure failed) {
+          refused.put(address, failed);
+        }
       }
     }
-    return refused;
+    present = Optional.of(Set.copyOf(without(wanted, refused.keySet())));
+    return new Change(without(before, wanted), without(added, refused.keySet()), refused);
   }
 
-  private static List<String> without(Set<String> addresses, Set<String> others) {
+  /** Makes sure that there is a device, without other addresses. */
+  private void keepOnly(Set<String> wanted) throws IOException, InterruptedException {
+    if (present.isEmpty()) {
+      device.create();
+    } else {
+      device.remove(without(present.get(), wanted));
+    }
+  }
+
+  private static List<String> without(Collection<String> addresses, Set<String> others) {
     return addresses.stream().filter(address -> !others.contains(address)).sorted().toList();
   }
 
   /** Leaves nothing behind when the load balancer is turned off. */
-  private void removeDeviceAndFirewall() throws IOException, InterruptedException {
-    device.delete();
-    for (var family : Family.values()) {
-      tables.remove(firewall(family, List.of()));
+  private void release() throws IOException, InterruptedException {
+    if (present.isPresent()) {
+      device.remove(device.addresses()); // also removes their NDP proxies, which are on another interface
+      device.delete();
+      for (var family : Family.values()) {
+        tables.remove(firewall(family, List.of()));
+      }
+      present = Optional.empty();
     }
   }
 
@@ -120,9 +134,14 @@ final class HeldAddresses {
     return draft.build();
   }
 
+  /** Returns the addresses that the last update left on the device. */
+  List<String> addresses() {
+    return present.orElse(Set.of()).stream().sorted().toList();
+  }
+
   /** Makes the next update read the device, which another program may have changed. */
   void recheck() {
-    isPresentKnown = false;
+    applied = Optional.empty();
   }
 
   void rewriteFirewall() throws ToolFailure, InterruptedException {

@@ -11,7 +11,6 @@ import dev.keelson.agent.linux.tool.Tools;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -64,8 +63,22 @@ class HeldAddressesTest {
     assertEquals(List.of("10.99.0.200"), held.update(Set.of("10.99.0.200"), ADDRESSES).added());
 
     device.delete();
-    assertEquals(Map.of(), held.update(ADDRESSES, Set.of()).refused());
+    assertEquals(ADDRESSES, Set.copyOf(held.update(ADDRESSES, Set.of()).added()));
     assertEquals(ADDRESSES, device.addresses());
+  }
+
+  @Test
+  void a_refused_address_keeps_no_other_away_and_is_tried_again_only_at_a_recheck() throws Exception {
+    tools.run("sysctl", "-qw", "net.ipv6.conf.default.disable_ipv6=1");
+    var held = new HeldAddresses(tools);
+    var change = held.update(ADDRESSES, Set.of());
+    assertEquals(List.of("10.99.0.200", "10.99.0.201"), change.added());
+    assertEquals(Set.of("fd99::200"), change.refused().keySet());
+
+    tools.run("sysctl", "-qw", "net.ipv6.conf.keelson-lb.disable_ipv6=0");
+    assertEquals(HeldAddresses.Change.NONE, held.update(ADDRESSES, Set.of()));
+    held.recheck();
+    assertEquals(List.of("fd99::200"), held.update(ADDRESSES, Set.of()).added());
   }
 
   @Test
