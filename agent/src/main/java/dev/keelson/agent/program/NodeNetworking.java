@@ -18,6 +18,8 @@ import dev.keelson.agent.network.proxy.ServiceProxy;
 import dev.keelson.agent.network.proxy.plan.ClusterAddresses;
 import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.agent.pod.lifecycle.Report;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.informer.ObjectListener;
@@ -73,9 +75,14 @@ final class NodeNetworking {
     dns.watchNode(nodes, settings.name());
     var services = dns.services();
     var cluster = settings.cluster();
+    // On a worker, because it writes a file. A disk that hangs must not hold up the changes of other Services.
+    var learner = parts.add(Workers.SYSTEM.named("known servers").firstWhenWoken().start(() -> {
+      cluster.servers().update(services.slices(ClusterAddresses.SERVERS));
+      return Next.idle();
+    }));
     var _ = services.listen(key -> { // never unsubscribed: it lives as long as the services
       if (key.equals(ClusterAddresses.SERVERS)) {
-        cluster.servers().update(services.slices(key));
+        learner.wake();
       }
     });
     var proxy = parts.add(ServiceProxy.start(new ProxySettings(settings.name(), cluster.proxyMode(), cluster.chains(),

@@ -42,7 +42,7 @@ public final class KnownServers {
   private String cluster;
   /** The cluster's ID before a CA rotation, which the kubeconfigs still match if the agent is killed during it. */
   private String former = "";
-  private List<String> present = List.of();
+  private volatile List<String> present = List.of();
   private List<String> departed = List.of();
 
   private KnownServers(Path file, List<Path> kubeconfigs, List<String> unverified) throws IOException {
@@ -97,7 +97,7 @@ public final class KnownServers {
   }
 
   /** Returns the URLs of the servers that were endpoints last. */
-  public synchronized List<String> present() {
+  public List<String> present() {
     return present;
   }
 
