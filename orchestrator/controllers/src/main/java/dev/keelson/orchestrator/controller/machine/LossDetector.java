@@ -119,6 +119,11 @@ public final class LossDetector {
         && Math.max(confirmedNanos, listeningNanos) - respondedNanos.getAsLong() <= SUDDEN_MAX.toNanos();
   }
 
+  /** Whether no confirmation can make the machine dead before it has missed a heartbeat. */
+  synchronized boolean needsMissedHeartbeat() {
+    return respondedNanos.isEmpty();
+  }
+
   private boolean hasMissedHeartbeat() {
     return isOlder(Math.max(confirmedNanos, listeningNanos), heartbeatPeriod.get().plus(HEARTBEAT_MARGIN));
   }

@@ -157,8 +157,9 @@ public final class MachineMonitor implements MachineStates, AutoCloseable {
           var _ = peers.requestProbe(localNode, node.name());
           return Reachability.UNKNOWN;
         }));
-    // With two servers and a witness, there may be no third agent.
-    if (others.isEmpty()) {
+    // With two servers and a witness, there may be no third agent. After a boot of all, the agents start last.
+    if (others.isEmpty() || (machine.detector.needsMissedHeartbeat() && others.stream().limit(PEERS)
+        .allMatch(other -> machine.results.get(other.name()) == Reachability.UNKNOWN))) {
       queryPeer(machine, inquiry, "the store's majority",
           () -> peers.isMemberDown(node) ? Reachability.SILENT : Reachability.UNKNOWN);
     }

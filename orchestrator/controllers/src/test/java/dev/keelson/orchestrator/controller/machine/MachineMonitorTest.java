@@ -28,6 +28,7 @@ class MachineMonitorTest {
 
   private final Semaphore connected = new Semaphore(0);
   private final Set<InetSocketAddress> seen = ConcurrentHashMap.newKeySet();
+  private volatile Reachability peerResult = Reachability.SILENT;
 
   @Test
   void another_machine_confirms_a_loss() throws Exception {
@@ -37,6 +38,13 @@ class MachineMonitorTest {
   @Test
   void without_a_third_node_the_store_confirms_a_loss() throws Exception {
     assertEquals(List.of("the store's majority"), confirmations(List.of()));
+  }
+
+  @Test
+  void after_a_boot_of_all_the_store_confirms_a_loss_before_any_agent_can() throws Exception {
+    seen.add(new InetSocketAddress(DYING, 10_250));
+    peerResult = Reachability.UNKNOWN;
+    assertEquals(List.of("the store's majority"), confirmations(List.of(node("b", "192.0.2.2"))));
   }
 
   private List<String> confirmations(List<Node> others) throws Exception {
@@ -69,7 +77,7 @@ class MachineMonitorTest {
 
     @Override
     public Reachability requestProbe(String peer, String node) {
-      return Reachability.SILENT;
+      return peerResult;
     }
 
     @Override
