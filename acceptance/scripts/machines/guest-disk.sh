@@ -22,7 +22,7 @@ install_system() {
     enabled() { find /etc/systemd/system -path "*.wants/*" -printf "%f\n" | sort -u; }
     before=$(enabled)
     apt-get install -qq $OTHERS
-    enabled | grep -vxF "$before" | xargs systemctl --quiet disable'
+    enabled | grep -vxF "$before" | xargs -r systemctl --quiet disable'
   apt-config dump Acquire::http Acquire::Check-Valid-Until >"$directory/apt.conf" # how this machine reaches its mirror
   # shellcheck disable=SC2016
   NEEDS=$needs OTHERS=${others[*]} unshare --mount mmdebstrap --quiet --variant=apt --aptopt="$directory/apt.conf" \

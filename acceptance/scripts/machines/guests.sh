@@ -82,4 +82,9 @@ cut_power() {
   ip -n "$prefix" link delete "m$1" 2>/dev/null || true
 }
 
-if [[ $2 == edit ]]; then edit "${@:3}"; else main "$@"; fi
+case $2 in
+  edit) edit "${@:3}" ;;
+  freeze) kill -STOP "$(qemu_pid "$3")" ;;
+  thaw) kill -CONT "$(qemu_pid "$3")" ;;
+  *) main "$@" ;;
+esac
