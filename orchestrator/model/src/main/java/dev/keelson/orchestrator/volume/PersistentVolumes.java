@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeMode;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.List;
 import java.util.Optional;
@@ -26,28 +27,63 @@ public final class PersistentVolumes {
     return volume.spec().capacity().getOrZero("storage");
   }
 
-  /** The node whose agent has provisioned the volume and has to delete it now; empty if there is none. */
-  public static Optional<String> nodeToDeleteIt(PersistentVolume volume) {
-    boolean due = volume.status().phase() == PersistentVolumePhase.RELEASED
+  /** Whether the volume's claim is gone, and its data is to be deleted. */
+  public static boolean isDueForDeletion(PersistentVolume volume) {
+    return volume.status().phase() == PersistentVolumePhase.RELEASED
         && volume.spec().persistentVolumeReclaimPolicy() == PersistentVolumeReclaimPolicy.DELETE;
-    return due ? localNode(volume) : Optional.empty();
   }
 
-  /** The node that has the data; empty unless an agent provisioned the volume. */
-  public static Optional<String> localNode(PersistentVolume volume) {
+  /** The node whose agent has provisioned the volume and has to delete it now; empty if there is none. */
+  public static Optional<String> nodeToDeleteIt(PersistentVolume volume) {
     boolean isLocal = volume.annotation(VolumeAnnotations.PROVISIONED_BY).equals(VolumeAnnotations.LOCAL_PROVISIONER);
-    return !isLocal ? Optional.empty() : volume.spec().nodeAffinity().required().nodeSelectorTerms().stream()
-        .findFirst().flatMap(term -> term.matchExpressions().stream().findFirst())
-        .flatMap(expression -> expression.values().stream().findFirst()).filter(node -> !node.isEmpty());
+    return isLocal && isDueForDeletion(volume) ? localNode(volume) : Optional.empty();
+  }
+
+  /** The node that has the data of a local volume, or is the primary of a replicated one; otherwise empty. */
+  public static Optional<String> localNode(PersistentVolume volume) {
+    return localNodes(volume).stream().findFirst().filter(node -> !node.isEmpty());
+  }
+
+  /** Like {@link #localNode}, followed by the other node with a current copy. */
+  public static List<String> localNodes(PersistentVolume volume) {
+    return !VolumeAnnotations.isBuiltIn(volume.annotation(VolumeAnnotations.PROVISIONED_BY)) ? List.of()
+        : volume.spec().nodeAffinity().required().nodeSelectorTerms().stream()
+            .findFirst().flatMap(term -> term.matchExpressions().stream().findFirst())
+            .<List<String>>map(NodeSelectorRequirement::values).orElse(List.of());
   }
 
   /** Edits the volume so that it refers to a directory of a node, and returns it. */
   public static PersistentVolume setLocation(PersistentVolume volume, String node, String path) {
-    var term = NodeSelectorTerm.empty().setMatchExpressions(List.of(NodeSelectorRequirement.empty()
-        .setKey("kubernetes.io/hostname").setOperator(NodeSelectorOperator.IN).setValues(List.of(node))));
     volume.editSpec().editLocal().setPath(path);
+    return setNodes(volume, List.of(node));
+  }
+
+  /** Edits the volume so that only pods on these nodes can use it, and returns it. */
+  public static PersistentVolume setNodes(PersistentVolume volume, List<String> nodes) {
+    var term = NodeSelectorTerm.empty().setMatchExpressions(List.of(NodeSelectorRequirement.empty()
+        .setKey("kubernetes.io/hostname").setOperator(NodeSelectorOperator.IN).setValues(nodes)));
     volume.editSpec().editNodeAffinity().editRequired().setNodeSelectorTerms(List.of(term));
     return volume;
+  }
+
+  /** Returns a new file system for a claim, still without a location. Its name makes retries create only one. */
+  public static PersistentVolume provisioned(PersistentVolumeClaim claim, StorageClass storageClass) {
+    var volume = PersistentVolume.empty();
+    volume.editMetadata().setName("pvc-" + claim.uid()).editAnnotations()
+        .put(VolumeAnnotations.PROVISIONED_BY, storageClass.provisioner());
+    var reclaim = storageClass.hasReclaimPolicy() ? storageClass.reclaimPolicyText() : "Delete";
+    var spec = volume.editSpec().setStorageClassName(VolumeClaims.storageClass(claim))
+        .setPersistentVolumeReclaimPolicyText(reclaim).setVolumeMode(PersistentVolumeMode.FILESYSTEM)
+        .setAccessModes(claim.spec().accessModes());
+    spec.editCapacity().texts().put("storage", claim.spec().resources().requests().texts().getOrZero("storage"));
+    spec.editClaimRef().setApiVersion("v1").setKind("PersistentVolumeClaim")
+        .setNamespace(claim.namespace()).setName(claim.name()).setUid(claim.uid());
+    return volume;
+  }
+
+  /** Returns a path for a volume whose real one only the agents know. */
+  public static String unknownPath(String volume) {
+    return "/nonexistent/" + volume;
   }
 
   /** The claim that the volume is or was bound to. */

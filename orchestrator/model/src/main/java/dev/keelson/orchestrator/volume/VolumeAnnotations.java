@@ -39,10 +39,18 @@ public final class VolumeAnnotations {
   /** The name of the provisioner that the agents of nodes run. */
   public static final String LOCAL_PROVISIONER = "local.keelson.dev";
 
+  /** The name of the provisioner of replicated volumes, which the servers run. */
+  public static final String REPLICATED_PROVISIONER = "replicated.keelson.dev";
+
   /** On a claim or volume: the deprecated form of spec.storageClassName, which it overrides. */
   public static final String OLD_CLASS = "volume.beta.kubernetes.io/storage-class";
 
   private VolumeAnnotations() {}
+
+  /** Whether the volumes of this provisioner are on the disks of nodes, and managed by their agents. */
+  public static boolean isBuiltIn(String provisioner) {
+    return provisioner.equals(LOCAL_PROVISIONER) || provisioner.equals(REPLICATED_PROVISIONER);
+  }
 
   public static void put(ApiObject object, String name, String value) {
     object.editMetadata().editAnnotations().put(name, value);

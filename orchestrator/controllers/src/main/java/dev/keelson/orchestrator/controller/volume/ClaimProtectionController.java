@@ -67,6 +67,6 @@ public final class ClaimProtectionController implements Controller {
     }
     var provisioner = claim.annotation(VolumeAnnotations.PROVISIONER);
     return pod.isDeleting() ? pod.metadata().deletionGracePeriodSeconds().orElse(0) > 0
-        : !provisioner.isEmpty() && !provisioner.equals(VolumeAnnotations.LOCAL_PROVISIONER);
+        : !provisioner.isEmpty() && !VolumeAnnotations.isBuiltIn(provisioner);
   }
 }

@@ -13,6 +13,7 @@ import dev.keelson.orchestrator.rules.pod.Scheduling;
 import dev.keelson.orchestrator.rules.pod.VolumeClaims;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeSpec;
+import dev.keelson.orchestrator.volume.data.Replicas;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.util.List;
 import java.util.Set;
@@ -85,8 +86,22 @@ final class PersistentVolumes {
     }
     Values.unchanged(spec.volumeMode().shownAs(volume.pseudoField("volumeMode")), before.volumeMode());
     VolumeAttributes.checkVolumeUpdate(spec, before);
-    if (!moves) {
+    if (Replicas.of(old.view()).isPresent()) {
+      checkReplicas(volume);
+    } else if (!moves) {
       VolumeAffinity.validateUpdate(volume, old);
+    }
+  }
+
+  /** The record decides which copy has the data, so an edit of the object must neither lose nor contradict it. */
+  private static void checkReplicas(PersistentVolumeField volume) {
+    var replicas = Replicas.of(volume.view());
+    if (replicas.isEmpty()) {
+      volume.metadata().annotations().key(Replicas.ANNOTATION)
+          .forbidden("may not be removed or made invalid; use \"keelson volumes\" to change the copies");
+    } else if (!replicas.get().annotate(volume.view()).spec().nodeAffinity().json()
+        .equals(volume.view().spec().nodeAffinity().json())) {
+      volume.spec().nodeAffinity().forbidden("must name the nodes with current copies");
     }
   }
 

@@ -10,11 +10,17 @@ import java.util.List;
  * @param volume the name of the PersistentVolume
  * @param origin the PersistentVolume whose repository is used
  * @param snapshots the parent of a backup, the candidates of a restore, or those to check or forget
+ * @param replicated whether the job creates a copy that will be replicated, which needs a disk image
  */
 public record JobItem(String volume, long bytes, boolean sized, String origin, String password, List<String> snapshots,
-    RepositoryOptions handling) {
+    RepositoryOptions handling, boolean replicated) {
   public JobItem {
     handling = requireNonNullElse(handling, RepositoryOptions.NONE);
+  }
+
+  public JobItem(String volume, long bytes, boolean sized, String origin, String password, List<String> snapshots,
+      RepositoryOptions handling) {
+    this(volume, bytes, sized, origin, password, snapshots, handling, false);
   }
 
   public JobItem(String volume, long bytes, boolean sized, String origin, String password, List<String> snapshots) {

@@ -29,8 +29,9 @@ public final class LocalStorage {
   }
 
   public static boolean isSized(StorageClass storageClass) {
-    return storageClass.provisioner().equals(VolumeAnnotations.LOCAL_PROVISIONER)
-        && storageClass.parameters().getOrZero(ENFORCE_SIZE).equals("true");
+    return ReplicatedStorage.isReplicated(storageClass)
+        || (storageClass.provisioner().equals(VolumeAnnotations.LOCAL_PROVISIONER)
+            && storageClass.parameters().getOrZero(ENFORCE_SIZE).equals("true"));
   }
 
   /** The disk space that a sized volume takes for a request. */

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * The JSON of a {@link Transfer}, which servers and agents of 0.2.0 read and write too. They drop {@code path}, and
- * ignore an annotation of the kind ADOPT, so that they leave its copies alone.
+ * ignore an annotation of the kinds ADOPT and REPLICATE, so that they leave its copies alone.
  *
  * @param path see {@link Transfer.Prepared}
  * @param setAside see {@link Transfer.Adopt}
@@ -15,7 +15,7 @@ import java.util.List;
 record StoredTransfer(String id, Kind kind, Phase phase, String source, String target, String origin,
     List<String> snapshots, boolean newClaim, String version, String message, boolean waiting, String path,
     String setAside) {
-  enum Kind { MOVE, RESTORE, ADOPT }
+  enum Kind { MOVE, RESTORE, ADOPT, REPLICATE }
 
   StoredTransfer {
     requireNonNull(kind, "kind");
@@ -26,7 +26,7 @@ record StoredTransfer(String id, Kind kind, Phase phase, String source, String t
     var work = transfer.work();
     var status = transfer.status();
     var kind = switch (work) {
-      case Transfer.Move _ -> Kind.MOVE;
+      case Transfer.Move(var replicates) -> replicates ? Kind.REPLICATE : Kind.MOVE;
       case Transfer.Restore _ -> Kind.RESTORE;
       case Transfer.Adopt _ -> Kind.ADOPT;
     };
@@ -44,7 +44,7 @@ record StoredTransfer(String id, Kind kind, Phase phase, String source, String t
 
   private Transfer.Work work() {
     return switch (kind) {
-      case MOVE -> new Transfer.Move();
+      case MOVE, REPLICATE -> new Transfer.Move(kind == Kind.REPLICATE);
       case RESTORE -> new Transfer.Restore(origin, snapshots);
       case ADOPT -> new Transfer.Adopt(setAside);
     };

@@ -20,8 +20,16 @@ public record Transfer(String id, Work work, String source, String target, Strin
   /** Where the data comes from. */
   public sealed interface Work {}
 
-  /** Copies the data from the source node. */
-  public record Move() implements Work {}
+  /**
+   * Copies the data from the source node.
+   *
+   * @param replicates whether the volume becomes a replicated one
+   */
+  public record Move(boolean replicates) implements Work {
+    public Move() {
+      this(false);
+    }
+  }
 
   /**
    * Restores the data from a backup.
