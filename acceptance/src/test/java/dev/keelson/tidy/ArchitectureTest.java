@@ -121,7 +121,8 @@ final class ArchitectureTest {
           "dev.keelson.orchestrator.selector..", "dev.keelson.orchestrator.object..",
           "dev.keelson.orchestrator.pod..", "dev.keelson.orchestrator.release..",
           "dev.keelson.orchestrator.types..", "dev.keelson.orchestrator.view..",
-          "dev.keelson.orchestrator.volume..", "dev.keelson.orchestrator.fencing.."))));
+          "dev.keelson.orchestrator.volume..", "dev.keelson.orchestrator.fencing..",
+          "dev.keelson.orchestrator.replication"))));
 
   /** The TLS package can accept any certificate, so its use is restricted. */
   @ArchTest
