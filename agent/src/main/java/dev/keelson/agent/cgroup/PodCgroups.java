@@ -273,6 +273,13 @@ public final class PodCgroups {
     return tree.directory(path(pod));
   }
 
+  /** Like {@link #kill(Path)}, for a pod of which only the uid is known. */
+  public void kill(String podUid) throws IOException {
+    for (var qos : QosClass.values()) {
+      kill(tree.directory(driver.path(qos, podUid)));
+    }
+  }
+
   /** Sends SIGKILL to the processes in a pod's {@link #directory}. */
   public static void kill(Path directory) throws IOException {
     ControlFiles.processes(directory).stream().filter(pid -> pid > 1)

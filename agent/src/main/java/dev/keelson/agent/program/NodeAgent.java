@@ -204,11 +204,11 @@ final class NodeAgent {
     var statusSink = offline.reports(staticPods.reports(reports::offer));
     var node = parts.add(PodNode.start(dependencies, podSettings,
         new PodNode.Dependencies(statusSink, events, admission, ForwardClock.SYSTEM, fatalError::complete)));
+    var volumes = NodeVolumes.recover(settings, cluster, new BackupPods(node, dependencies));
     lifecycle.supervise(new NodeShutdown(new PodShutdown(node, cri), readiness, reports, () -> ownNode(nodes),
-        new FencedHandover(client, events, nodes.lister()::all)));
+        new FencedHandover(client, events, nodes.lister()::all), volumes.replicated()));
     watchPodNetwork(nodes, node);
     devices.report(heartbeats, nodes, node, dependencies.devices());
-    var volumes = NodeVolumes.recover(settings, cluster, new BackupPods(node, dependencies));
     staticPods.start(node::podChanged);
 
     // The remaining steps need the API or the saved state. Static pods start first, as one may serve the API.
@@ -225,7 +225,7 @@ final class NodeAgent {
     offline.awaitCurrent(() -> maintenance.rotateLogs(LOGS));
     node.markSynced();
     fenced.adopt(node.activePods(), podGroups::directory);
-    var jobs = volumes.start(client, () -> ownNode(nodes), events, parts);
+    var jobs = volumes.start(client, nodes.lister(), events, metrics, parts);
     maintenance.start(node, LOGS, events, now -> {
       pressures.set(now);
       heartbeats.reportNow();

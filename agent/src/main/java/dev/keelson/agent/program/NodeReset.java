@@ -26,6 +26,7 @@ import dev.keelson.agent.runtime.containerd.CrictlConfig;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.volume.home.VolumeHomes;
+import dev.keelson.agent.volume.replica.ReplicatedVolumes;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -102,6 +103,7 @@ public final class NodeReset {
       if (processes.isEmpty()) {
         break;
       }
+      ReplicatedVolumes.failBlockedWrites(processes);
       MachineProcesses.terminate(processes, grace);
     }
     GuardProcess.terminate(NodeFencing.DIRECTORY);
@@ -111,6 +113,7 @@ public final class NodeReset {
       notices.accept("Kept the cgroup kubepods: it has processes that are not from pods of this node.");
     }
     files.unmountBelow(NodeAgent.CONTAINERD_STATE);
+    ReplicatedVolumes.removeDevices();
     for (var data : dataDirectories) {
       if (Files.exists(data.resolve("lock"))) {
         files.unmountBelow(data.resolve("pods"));

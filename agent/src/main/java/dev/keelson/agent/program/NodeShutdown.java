@@ -5,6 +5,7 @@ import dev.keelson.agent.fencing.FencedHandover;
 import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.agent.pod.lifecycle.StatusWriter;
 import dev.keelson.agent.runtime.PodShutdown;
+import dev.keelson.agent.volume.replica.ReplicatedVolumes;
 import dev.keelson.base.worker.Wait;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.types.core.v1.Node;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * @param stored the node's object as the API has it
  */
 record NodeShutdown(PodShutdown pods, Readiness readiness, StatusWriter reports, Supplier<Optional<Node>> stored,
-    FencedHandover handover) {
+    FencedHandover handover, ReplicatedVolumes volumes) {
   private static final Logger LOG = LoggerFactory.getLogger(NodeShutdown.class);
   private static final Duration RELEASE_PERIOD = Duration.ofMillis(200);
   /** Short, because the API servers may be shutting down too. */
@@ -30,7 +31,8 @@ record NodeShutdown(PodShutdown pods, Readiness readiness, StatusWriter reports,
   /** Returns the longest time that {@link #run} takes. */
   static Duration limit(LifecycleFlags.GracePeriods periods) {
     return periods.ordinary().plus(periods.critical()).plus(PodShutdown.KILL_TIMEOUT.multipliedBy(2))
-        .plus(PodShutdown.REMOVAL_TIMEOUT).plus(REPORT_TIMEOUT.multipliedBy(3));
+        .plus(PodShutdown.REMOVAL_TIMEOUT).plus(REPORT_TIMEOUT.multipliedBy(3))
+        .plus(ReplicatedVolumes.SHUTDOWN_TIMEOUT);
   }
 
   void run(LifecycleFlags.GracePeriods periods) throws InterruptedException {
@@ -49,6 +51,7 @@ record NodeShutdown(PodShutdown pods, Readiness readiness, StatusWriter reports,
       releases.cancel();
     }
     pods.removeSandboxes();
+    volumes.shutDown();
     REPORT_WAIT.until(() -> reports.areWritten() && !isReadyInApi());
     LOG.info("Finished the graceful node shutdown");
   }

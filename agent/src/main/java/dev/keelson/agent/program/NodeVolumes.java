@@ -11,9 +11,12 @@ import dev.keelson.agent.volume.job.PeerConnection;
 import dev.keelson.agent.volume.job.VolumeJobs;
 import dev.keelson.agent.volume.job.VolumeService;
 import dev.keelson.agent.volume.local.LocalVolumes;
+import dev.keelson.agent.volume.replica.ReplicatedVolumes;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventRecorder;
+import dev.keelson.orchestrator.client.informer.Lister;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -24,7 +27,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,8 +35,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param cluster a client that may list all volumes
  */
-record NodeVolumes(AgentSettings settings, ApiClient cluster, BackupPods pods, VolumeHomes homes, Backups backups)
-    implements JobContext {
+record NodeVolumes(AgentSettings settings, ApiClient cluster, BackupPods pods, VolumeHomes homes, Backups backups,
+    ReplicatedVolumes replicated) implements JobContext {
   private static final Logger LOG = LoggerFactory.getLogger(NodeVolumes.class);
 
   /** Resumes the pods that an interrupted backup left paused. Needs no API, and waits for no hook. */
@@ -49,17 +51,21 @@ record NodeVolumes(AgentSettings settings, ApiClient cluster, BackupPods pods, V
     } catch (IOException failed) {
       LOG.warn("Failed to clean up after an interrupted backup; the next one will retry: {}", failed.getMessage());
     }
-    return new NodeVolumes(settings, cluster, pods, homes, backups);
+    return new NodeVolumes(settings, cluster, pods, homes, backups, new ReplicatedVolumes(homes));
   }
 
   /** The node's pods must be known by now. */
-  VolumeService start(ApiClient client, Supplier<Optional<Node>> node, EventRecorder events, Closer parts)
-      throws IOException {
+  VolumeService start(ApiClient client, Lister<Node> nodes, EventRecorder events, AgentMetrics metrics, Closer parts)
+      throws IOException, InterruptedException {
     homes.setReserve(bytes -> Threshold.minimumFree(settings.limits().eviction().hard(), Resource.DISK, bytes).value());
     homes.setActivePods(this::activePods);
     var jobs = parts.add(VolumeJobs.start(this, homes, backups, settings.volumes().bandwidth(), ForwardClock.SYSTEM));
-    parts.add(LocalVolumes.start(cluster, client, homes, new LocalVolumes.Host(settings.name(), node), events,
-        ForwardClock.SYSTEM, new SecureRandom())).listen(jobs::volumeChanged);
+    var host = new LocalVolumes.Host(settings.name(), () -> nodes.get(ObjectKey.of(settings.name())));
+    var volumes = parts.add(
+        LocalVolumes.start(cluster, client, homes, host, events, ForwardClock.SYSTEM, new SecureRandom())).volumes();
+    var _ = volumes.listen(jobs::volumeChanged);
+    parts.add(replicated).start(new NodeReplicas(this, client, nodes), volumes);
+    metrics.add(() -> replicated.metrics(settings.name()));
     return jobs;
   }
 

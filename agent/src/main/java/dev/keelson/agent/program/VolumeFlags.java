@@ -11,8 +11,8 @@ import picocli.CommandLine.TypeConversionException;
 /** The limits of backups, restores and moves of local volumes. */
 final class VolumeFlags {
   @Option(names = "--volume-bandwidth", paramLabel = "QUANTITY", defaultValue = "100Mi", converter = Bandwidth.class,
-      description = "Bytes per second that a backup, restore or move of a local volume may transfer; 0 means no limit"
-          + " (default: ${DEFAULT-VALUE}).")
+      description = "Bytes per second that a backup, restore, move or resynchronisation of a volume may transfer; 0"
+          + " means no limit (default: ${DEFAULT-VALUE}).")
   private long bandwidth;
 
   @Option(names = "--volume-pause-limit", paramLabel = "DURATION", defaultValue = "2m", converter = Pause.class,

@@ -4,6 +4,7 @@ import dev.keelson.agent.csi.mount.PodVolume;
 import dev.keelson.agent.pod.environment.ConfigFailure;
 import dev.keelson.agent.pod.environment.ReferencedObjects;
 import dev.keelson.agent.volume.home.VolumeHomes;
+import dev.keelson.agent.volume.replica.ReplicaHome;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.selector.NodeSelector;
 import dev.keelson.orchestrator.types.core.v1.HostPathType;
@@ -17,6 +18,7 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Volume;
 import dev.keelson.orchestrator.volume.CsiVolume;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,7 +82,8 @@ final class ClaimVolume implements VolumeKind {
       nfs.prepareClaim(directory, pod, volume, bound);
       return;
     }
-    try (var _ = homes.gate().block(bound.name())) {
+    try (var _ = ReplicatedStorage.isReplicated(bound) ? homes.gate().blockServed(bound.name())
+        : homes.gate().block(bound.name())) {
       if (LocalStorage.isSized(bound)) {
         homes.openForPod(homes.home(bound.name()), true);
       }
@@ -93,14 +96,20 @@ final class ClaimVolume implements VolumeKind {
     int depth = homes.directory().getNameCount();
     if (data.startsWith(homes.directory()) && data.getNameCount() > depth) {
       var home = homes.directory().resolve(data.getName(depth));
-      homes.open(home, data.equals(VolumeHomes.data(home, true)));
+      boolean sized = data.equals(VolumeHomes.data(home, true));
+      if (sized && ReplicaHome.isCopy(home)) {
+        homes.gate().blockServed(String.valueOf(home.getFileName())).close();
+      }
+      homes.open(home, sized);
     }
   }
 
   private void createLink(PodDirectory directory, Pod pod, Volume volume, PersistentVolume bound, boolean block)
       throws ConfigFailure, IOException, InterruptedException {
     var link = link(directory, volume);
-    var data = block ? device(bound.spec()) : data(bound.spec());
+    // The nodes of a replicated volume may have different data directories.
+    var data = ReplicatedStorage.isReplicated(bound) ? VolumeHomes.data(homes.home(bound.name()), true)
+        : block ? device(bound.spec()) : data(bound.spec());
     dataLocks.lock(data);
     try {
       if (!block && !bound.spec().hasHostPath()) { // as in kubelet, fsGroup does not apply to hostPath volumes

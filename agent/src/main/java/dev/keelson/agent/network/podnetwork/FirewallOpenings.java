@@ -1,6 +1,7 @@
 package dev.keelson.agent.network.podnetwork;
 
 import dev.keelson.agent.network.firewall.Family;
+import dev.keelson.orchestrator.volume.data.Replica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +13,11 @@ import java.util.Map;
  * @param nodes the addresses of the other nodes
  * @param tunnelPorts UDP ports, accepted from those addresses only, except for WireGuard's
  * @param agentPort TCP port, accepted from those addresses only
+ * @param replicates whether the TCP ports of replicated volumes are accepted from those addresses
  */
-record FirewallOpenings(List<String> podRanges, List<String> nodes, List<Integer> tunnelPorts, int agentPort) {
-  static final FirewallOpenings NONE = new FirewallOpenings(List.of(), List.of(), List.of(), 0);
+record FirewallOpenings(List<String> podRanges, List<String> nodes, List<Integer> tunnelPorts, int agentPort,
+    boolean replicates) {
+  static final FirewallOpenings NONE = new FirewallOpenings(List.of(), List.of(), List.of(), 0, false);
 
   FirewallOpenings {
     podRanges = List.copyOf(podRanges);
@@ -45,6 +48,9 @@ record FirewallOpenings(List<String> podRanges, List<String> nodes, List<Integer
       tunnelPorts.stream().filter(port -> port != WireGuard.PORT)
           .forEach(port -> input.add("-s " + node + " -p udp --dport " + port));
       input.add("-s " + node + " -p tcp --dport " + agentPort);
+      if (replicates) {
+        input.add("-s " + node + " -p tcp --dport " + Replica.Endpoint.PORT_MIN + ":" + Replica.Endpoint.PORT_MAX);
+      }
     });
     return Map.of("FORWARD", accepting(forward), "INPUT", accepting(input));
   }

@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.object.NodeIps;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -84,7 +85,13 @@ public final class PodNetwork implements AutoCloseable {
   /** Returns the fields of a node that a round depends on. */
   private static List<Object> inputs(Node node) {
     return List.of(PodRanges.Claim.of(node), ClusterNetwork.of(node), ClusterNetwork.unknownMode(node),
-        WireGuard.publicKey(node), agentPort(node), Tunnel.translatedSources(node), NodeIps.router(node));
+        WireGuard.publicKey(node), agentPort(node), Tunnel.translatedSources(node), NodeIps.router(node),
+        ReplicatedStorage.canHoldCopy(node));
+  }
+
+  /** Returns the address at which other nodes reach this one through the tunnel; empty without a pod CIDR. */
+  public static Optional<String> tunnelAddress(Node node) {
+    return node.spec().podCIDRs().stream().findFirst().map(Tunnel::ownAddress);
   }
 
   private static int agentPort(Node node) {
@@ -278,7 +285,7 @@ public final class PodNetwork implements AutoCloseable {
           case AUTO, VXLAN -> List.of(Tunnel.PORT);
           case WIREGUARD -> List.of(WireGuard.PORT);
           case DIRECT, NONE -> List.of();
-        }, agentPort(node));
+        }, agentPort(node), ReplicatedStorage.canHoldCopy(node));
   }
 
   /** A failure is only an event: the firewall may let pods through anyway, and the self-test finds out. */

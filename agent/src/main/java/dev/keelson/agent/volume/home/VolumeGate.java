@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -25,10 +26,14 @@ import java.util.function.Supplier;
 public final class VolumeGate {
   private static final String LINKS = "volumes/kubernetes.io~local-volume";
   private static final Wait STOP_WAIT = Wait.atMost(Duration.ofMinutes(2)).every(Duration.ofMillis(50));
+  private static final Wait SERVING_WAIT = Wait.atMost(Duration.ofSeconds(15)).every(Duration.ofMillis(50));
 
   private final Path pods;
   private final Path volumes;
   private final Set<String> blocked = new HashSet<>();
+  /** The replicated volumes that pods may use. */
+  private final Set<String> served = new HashSet<>();
+  private volatile Consumer<String> demandListener = _ -> { };
 
   VolumeGate(Path pods, Path volumes) {
     this.pods = pods;
@@ -51,6 +56,37 @@ public final class VolumeGate {
   private synchronized void release(String volume) {
     blocked.remove(volume);
     notifyAll();
+  }
+
+  /** Sets the receiver of the replicated volumes that pods wait for. It must not block. */
+  public void onDemand(Consumer<String> listener) {
+    demandListener = listener;
+  }
+
+  public synchronized void setServed(String volume, boolean isServed) {
+    if (isServed) {
+      served.add(volume);
+    } else {
+      served.remove(volume);
+    }
+  }
+
+  private synchronized boolean isServed(String volume) {
+    return served.contains(volume);
+  }
+
+  /** Like {@link #block}, once this node is the primary of a replicated volume and has mounted it. */
+  public Closeable blockServed(String volume) throws IOException, InterruptedException {
+    demandListener.accept(volume);
+    if (SERVING_WAIT.until(() -> isServed(volume))) {
+      var blocking = block(volume);
+      if (isServed(volume)) {
+        return blocking;
+      }
+      blocking.close();
+    }
+    throw new IOException("this node is not the primary of the replicated volume yet; a pod on the other node may still"
+        + " use it, or \"keelson volumes\" shows what its copies wait for");
   }
 
   /**
@@ -76,7 +112,8 @@ public final class VolumeGate {
     return active.stream().filter(pod -> uids.contains(pod.uid())).allMatch(Pod::isDeleting);
   }
 
-  private List<String> linkedPodUids(Path home) throws IOException {
+  /** Returns the pods that use a home, even those that are gone from the API. */
+  public List<String> linkedPodUids(Path home) throws IOException {
     return OwnedFiles.entries(pods).stream().filter(pod -> Files.isDirectory(pod) && uses(pod, home))
         .map(pod -> String.valueOf(pod.getFileName())).toList();
   }

@@ -29,7 +29,9 @@ import org.slf4j.LoggerFactory;
  * image, and its size in a file that is written last. A home can be renamed while it is mounted. Thread-safe.
  */
 public final class VolumeHomes {
-  static final String MOUNT = "mnt";
+  public static final String MOUNT = "mnt";
+  /** The directory of the copies that were set aside. */
+  public static final String SET_ASIDE = ".replaced";
 
   private static final Logger LOG = LoggerFactory.getLogger(VolumeHomes.class);
   private static final String SIZE = "size";
@@ -107,17 +109,42 @@ public final class VolumeHomes {
       }
       return;
     }
+    createSizedIfAbsent(home, bytes, quotas.areAvailable());
+  }
+
+  /** Like {@link #create} for a sized home, but uses a disk image even where there are quotas. */
+  public void createWithImage(Path home, long bytes) throws IOException, InterruptedException {
+    createSizedIfAbsent(home, bytes, false);
+  }
+
+  private void createSizedIfAbsent(Path home, long bytes, boolean withQuota) throws IOException, InterruptedException {
     allocationLock.lockInterruptibly();
     try {
       if (!Files.exists(home.resolve(SIZE))) {
-        createSized(home, LocalStorage.allocation(bytes));
+        createSized(home, LocalStorage.allocation(bytes), withQuota);
       }
     } finally {
       allocationLock.unlock();
     }
   }
 
-  private void createSized(Path home, long bytes) throws IOException, InterruptedException {
+  /** Creates or grows a disk image, unless the disk lacks the room. */
+  public void allocateImage(Path file, long bytes) throws IOException, InterruptedException {
+    allocationLock.lockInterruptibly();
+    try {
+      boolean exists = Files.exists(file);
+      requireSpace(bytes - (exists ? Files.size(file) : 0));
+      if (exists) {
+        ImageFiles.allocate(file, bytes);
+      } else {
+        ImageFiles.create(file, bytes);
+      }
+    } finally {
+      allocationLock.unlock();
+    }
+  }
+
+  private void createSized(Path home, long bytes, boolean withQuota) throws IOException, InterruptedException {
     if (hasOtherFiles(home)) {
       throw new IOException(home + " already contains other data; move it away");
     }
@@ -125,13 +152,12 @@ public final class VolumeHomes {
     requireSpace(bytes);
     try {
       Permissions.makeDirectory(home.resolve(MOUNT), Permissions.PUBLIC_DIRECTORY);
-      if (quotas.areAvailable()) {
+      if (withQuota) {
         quotas.create(home, bytes);
       } else {
         image(home).create(bytes);
       }
-      FileSync.sync(Permissions.makeDirectory(data(home, true), WORLD_WRITABLE));
-      FileSync.sync(home.resolve(MOUNT));
+      createData(home);
       recordSize(home, bytes);
       FileSync.sync(home.resolveSibling(""));
     } catch (IOException failed) {
@@ -140,8 +166,14 @@ public final class VolumeHomes {
     }
   }
 
+  /** Creates the directory for the data in a sized home's new file system. */
+  public static void createData(Path home) throws IOException {
+    FileSync.sync(Permissions.makeDirectory(data(home, true), WORLD_WRITABLE));
+    FileSync.sync(home.resolve(MOUNT));
+  }
+
   private static boolean hasOtherFiles(Path home) throws IOException {
-    var own = Set.of(MOUNT, DiskImage.FILE, ProjectQuotas.FILE, ProjectQuotas.FILE + ".new", SIZE, SIZE + ".new");
+    var own = Set.of(MOUNT, ImageFiles.IMAGE, ProjectQuotas.FILE, ProjectQuotas.FILE + ".new", SIZE, SIZE + ".new");
     return OwnedFiles.entries(home).stream().anyMatch(entry -> !own.contains(entry.getFileName().toString()));
   }
 
@@ -232,6 +264,29 @@ public final class VolumeHomes {
     mounting.unmountAll(home);
   }
 
+  /** Keeps a copy for the administrator, under this name or a similar one. */
+  public void setAside(Path copy, String name) throws IOException {
+    var destination = directory.resolve(SET_ASIDE, name);
+    for (int i = 2; Files.exists(destination); i++) {
+      destination = destination.resolveSibling(name + "." + i);
+    }
+    unmount(copy);
+    rename(copy, destination);
+    LOG.info("Set a copy of a volume aside as {}; delete it when you no longer need it", destination);
+  }
+
+  /** Renames a copy durably, within the directory of the volumes. */
+  public void rename(Path from, Path to) throws IOException {
+    createParent(to);
+    AtomicFile.commit(from, to);
+    FileSync.sync(from.resolveSibling(""));
+  }
+
+  public void createParent(Path copy) throws IOException {
+    Files.createDirectories(copy.resolveSibling(""));
+    FileSync.sync(directory);
+  }
+
   /** Also releases the loop device or the quota. Does nothing if the home is absent. */
   public void delete(Path home) throws IOException, InterruptedException {
     mounting.delete(home);
@@ -245,7 +300,7 @@ public final class VolumeHomes {
       for (var mount : linux.mounts()) {
         var target = mount.target();
         if (target.startsWith(top) && target.endsWith(MOUNT)
-            && Files.isRegularFile(target.resolveSibling(DiskImage.FILE))) {
+            && Files.isRegularFile(target.resolveSibling(ImageFiles.IMAGE))) {
           new Mounting(linux).unmountAll(target);
         }
       }
@@ -253,7 +308,7 @@ public final class VolumeHomes {
   }
 
   private DiskImage image(Path home) {
-    return new DiskImage(home.resolve(DiskImage.FILE), home.resolve(MOUNT), mounting);
+    return new DiskImage(home.resolve(ImageFiles.IMAGE), home.resolve(MOUNT), mounting);
   }
 
   private static long size(Path home) throws IOException {

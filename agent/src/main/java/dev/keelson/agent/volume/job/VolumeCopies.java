@@ -5,7 +5,6 @@ import dev.keelson.agent.volume.home.VolumeHomes;
 import dev.keelson.agent.volume.jail.WriteGuard;
 import dev.keelson.base.TextFile;
 import dev.keelson.base.file.AtomicFile;
-import dev.keelson.base.file.FileSync;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.volume.data.JobItem;
 import dev.keelson.orchestrator.volume.data.Transfer;
@@ -16,13 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Manages the directories of volume copies. Each change of role is one durable rename, under the volume's job lock. */
 record VolumeCopies(VolumeHomes homes, JobContext node) {
-  private static final Logger LOG = LoggerFactory.getLogger(VolumeCopies.class);
-  private static final String REPLACED = ".replaced";
   /**
    * The directory that records moves away from this node, while the volume exists: a file VOLUME with the name of the
    * target node, and an empty file VOLUME.TRANSFER for each move.
@@ -54,7 +49,8 @@ record VolumeCopies(VolumeHomes homes, JobContext node) {
   }
 
   List<String> replaced() throws IOException {
-    return names(REPLACED).stream().map(name -> homes.directory().resolve(REPLACED, name).toString()).toList();
+    return names(VolumeHomes.SET_ASIDE).stream()
+        .map(name -> homes.directory().resolve(VolumeHomes.SET_ASIDE, name).toString()).toList();
   }
 
   /** Returns the home, or else the copy of that volume that was sealed or set aside under this name. */
@@ -66,7 +62,7 @@ record VolumeCopies(VolumeHomes homes, JobContext node) {
       return homes.home(volume);
     }
     return TransferCopy.parse(setAside, TransferCopy.Role.HELD).filter(this::has).map(this::path)
-        .orElse(homes.directory().resolve(REPLACED, setAside));
+        .orElse(homes.directory().resolve(VolumeHomes.SET_ASIDE, setAside));
   }
 
   /** Returns the node to which each volume was moved. A restored store may no longer know that. */
@@ -88,14 +84,18 @@ record VolumeCopies(VolumeHomes homes, JobContext node) {
     delete(incoming);
     WriteGuard.requireSpace(homes.directory());
     var partial = path(incoming.withRole(TransferCopy.Role.PARTIAL));
-    createParent(partial);
-    homes.create(partial, item.bytes(), item.sized());
+    homes.createParent(partial);
+    if (item.replicated()) {
+      homes.createWithImage(partial, item.bytes());
+    } else {
+      homes.create(partial, item.bytes(), item.sized());
+    }
     return homes.open(partial, item.sized());
   }
 
   /** Turns the partial copy into the incoming one. */
   void promotePartial(TransferCopy incoming) throws IOException {
-    rename(path(incoming.withRole(TransferCopy.Role.PARTIAL)), path(incoming));
+    homes.rename(path(incoming.withRole(TransferCopy.Role.PARTIAL)), path(incoming));
   }
 
   /** Takes the home out of the reach of pods, or returns the pods that still use it. */
@@ -106,7 +106,7 @@ record VolumeCopies(VolumeHomes homes, JobContext node) {
       }
       var users = homes.gate().awaitUsers(held.volume(), node::activePods);
       if (users.isEmpty()) {
-        rename(homes.home(held.volume()), path(held));
+        homes.rename(homes.home(held.volume()), path(held));
       }
       return users;
     }
@@ -117,7 +117,7 @@ record VolumeCopies(VolumeHomes homes, JobContext node) {
     var home = homes.home(spare.volume());
     if (Files.isDirectory(copy) && !copy.equals(home)) {
       setHomeAside(spare.volume(), spare.transfer());
-      rename(copy, home);
+      homes.rename(copy, home);
     } else if (!hasHome(spare.volume())) {
       throw new IOException("the new copy " + copy + " is missing; use \"keelson volumes restore\"");
     }
@@ -146,7 +146,8 @@ record VolumeCopies(VolumeHomes homes, JobContext node) {
           case DELETE -> delete(spare);
           case PUT_BACK -> activate(spare, path(spare));
           case SET_ASIDE ->
-              setAside(path(spare), spare.fileName() + (spare.role() == TransferCopy.Role.HELD ? "" : ".incoming"));
+              homes.setAside(path(spare), spare.fileName()
+                  + (spare.role() == TransferCopy.Role.HELD ? "" : ".incoming"));
         }
       }
     }
@@ -163,7 +164,7 @@ record VolumeCopies(VolumeHomes homes, JobContext node) {
     var id = JobRules.isLabel(transfer.id()) ? transfer.id() : "left";
     var seen = homes.directory().resolve(MOVED, volume + "." + id);
     setHomeAside(volume, Files.exists(seen) ? id + ".later" : id);
-    createParent(seen); // only now, because the volume may have been moved off a full disk
+    homes.createParent(seen); // only now, because the volume may have been moved off a full disk
     AtomicFile.writePublic(seen, "");
     AtomicFile.writePublic(seen.resolveSibling(volume), transfer.target() + "\n");
   }
@@ -175,19 +176,9 @@ record VolumeCopies(VolumeHomes homes, JobContext node) {
         if (!users.isEmpty()) {
           throw new IOException("pod " + users.getFirst().name() + " uses an old copy of " + volume + "; delete it");
         }
-        setAside(homes.home(volume), volume + "." + transfer);
+        homes.setAside(homes.home(volume), volume + "." + transfer);
       }
     }
-  }
-
-  private void setAside(Path copy, String name) throws IOException, InterruptedException {
-    var destination = homes.directory().resolve(REPLACED, name);
-    for (int i = 2; Files.exists(destination); i++) {
-      destination = destination.resolveSibling(name + "." + i);
-    }
-    homes.unmount(copy);
-    rename(copy, destination);
-    LOG.info("Set a copy of a volume aside as {}; delete it when you no longer need it", destination);
   }
 
   /** Renames it first, so that a half-deleted copy is never taken for a complete one. */
@@ -197,19 +188,8 @@ record VolumeCopies(VolumeHomes homes, JobContext node) {
       homes.delete(path(partial));
     }
     if (has(spare)) {
-      rename(path(spare), path(partial));
+      homes.rename(path(spare), path(partial));
       homes.delete(path(partial));
     }
-  }
-
-  private void rename(Path from, Path to) throws IOException {
-    createParent(to);
-    AtomicFile.commit(from, to);
-    FileSync.sync(from.resolveSibling(""));
-  }
-
-  private void createParent(Path copy) throws IOException {
-    Files.createDirectories(copy.resolveSibling(""));
-    FileSync.sync(homes.directory());
   }
 }

@@ -18,6 +18,7 @@ import dev.keelson.orchestrator.volume.data.Inventory;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobState;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.Replicas;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.io.IOException;
 import java.time.Duration;
@@ -148,7 +149,8 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
 
   private CleanupPlan plan(Optional<PersistentVolume> volume) {
     return new CleanupPlan(volume.flatMap(Transfer::of), node.nodeName(),
-        volume.flatMap(PersistentVolumes::localNode).filter(node.nodeName()::equals).isPresent());
+        volume.flatMap(PersistentVolumes::localNode).filter(node.nodeName()::equals).isPresent()
+            || volume.flatMap(Replicas::of).filter(replicas -> replicas.involves(node.nodeName())).isPresent());
   }
 
   private void cleanUp(String volume) throws IOException, InterruptedException {

@@ -85,20 +85,11 @@ final class LocalVolume {
   }
 
   static PersistentVolume of(PersistentVolumeClaim claim, StorageClass storageClass, String node, Path home) {
-    var reclaim = storageClass.hasReclaimPolicy() ? storageClass.reclaimPolicyText() : "Delete";
     boolean sized = LocalStorage.isSized(storageClass);
-    var volume = PersistentVolume.empty();
-    volume.editMetadata().setName(name(claim)).editAnnotations().put(VolumeAnnotations.PROVISIONED_BY, PROVISIONER);
+    var volume = PersistentVolumes.provisioned(claim, storageClass);
     if (sized) {
       VolumeAnnotations.put(volume, LocalStorage.ENFORCED_SIZE, "true");
     }
-    var spec = volume.editSpec().setStorageClassName(VolumeClaims.storageClass(claim))
-        .setPersistentVolumeReclaimPolicyText(reclaim).setVolumeMode(PersistentVolumeMode.FILESYSTEM)
-        .setAccessModes(claim.spec().accessModes());
-    spec.editCapacity().texts().put("storage", claim.spec().resources().requests().texts().getOrZero("storage"));
-    PersistentVolumes.setLocation(volume, node, VolumeHomes.data(home, sized).toString());
-    spec.editClaimRef().setApiVersion("v1").setKind("PersistentVolumeClaim")
-        .setNamespace(claim.namespace()).setName(claim.name()).setUid(claim.uid());
-    return volume;
+    return PersistentVolumes.setLocation(volume, node, VolumeHomes.data(home, sized).toString());
   }
 }

@@ -9,7 +9,6 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
-import dev.keelson.orchestrator.client.informer.ObjectListener;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.object.ObjectKey;
@@ -96,9 +95,9 @@ public final class LocalVolumes implements AutoCloseable {
     return new LocalVolumes(reader, new Provisioner(node, reader, host.name(), homes, room, events), clock, random);
   }
 
-  /** Reports all volumes of the cluster, and their changes, until this is closed. */
-  public void listen(ObjectListener<PersistentVolume> listener) {
-    var _ = volumes.listen(listener);
+  /** Returns the informer of all volumes of the cluster, which runs until this is closed. */
+  public TypedInformer<PersistentVolume> volumes() {
+    return volumes;
   }
 
   private void reportCapacity() throws InterruptedException {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The pod network under the firewalls of other programs, with real packets. */
 class HostFirewallTest {
   private static final FirewallOpenings OPENINGS = new FirewallOpenings(List.of("10.244.0.0/16"), List.of(), List.of(),
-      10_250);
+      10_250, false);
 
   @TempDir
   private Path directory;
