@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.admission.plugin.DeviceAccess;
 import dev.keelson.orchestrator.admission.plugin.DeviceTaintTimes;
 import dev.keelson.orchestrator.admission.plugin.FencingNamespaces;
 import dev.keelson.orchestrator.admission.plugin.Plugins;
+import dev.keelson.orchestrator.admission.plugin.ReplicatedPods;
 import dev.keelson.orchestrator.admission.plugin.RoleEscalation;
 import dev.keelson.orchestrator.admission.plugin.node.OwnDevicePools;
 import dev.keelson.orchestrator.admission.plugin.node.SuccessorRequests;
@@ -296,12 +297,15 @@ final class Wiring {
     PermissionCheck permission = (user, verb, group, resource, namespace, name) -> access.authorizer()
         .decide(Attributes.ofResource(user, verb, group, resource, namespace, name)).isAllowed();
     var restrictions = settings.restrictions();
+    var fencing = new FencingNamespaces(restrictions.fencingNamespaces());
+    var replicated = new ReplicatedPods(lookup, fencing);
     var admission = Plugins.standard(lookup, permission,
         idRandom, extensions.plugins(schema, kinds), settings.admission(), settings.runtime().release())
         .prepend(new DeviceTaintTimes(clock),
             new DeviceAccess(lookup, access.authorizer(), settings.runtime().release()))
         .prepend(new SuccessorRequests(restrictions.lockOuts()::successorUid), _ -> { })
-        .append(new FencingNamespaces(restrictions.fencingNamespaces()))
+        .prepend(replicated, replicated)
+        .append(fencing)
         .append(restrictions.ownDevicePools() ? new OwnDevicePools() : _ -> { })
         .append(new ParameterAccess(lookup, permission))
         .append(new RoleEscalation(new Escalation(access.roles(), access.authorizer())));

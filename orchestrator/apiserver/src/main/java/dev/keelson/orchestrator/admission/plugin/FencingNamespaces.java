@@ -18,7 +18,7 @@ import java.util.Optional;
 public record FencingNamespaces(List<String> allowed) implements Checker {
   @Override
   public void check(Review review) {
-    if (allowed.isEmpty() || allowed.contains(review.subject().namespace())) {
+    if (allows(review.subject().namespace())) {
       return;
     }
     // A binding copies its annotations to the pod, and an update of the status can change them too.
@@ -28,6 +28,10 @@ public record FencingNamespaces(List<String> allowed) implements Checker {
       throw review.forbidden("pods of this namespace may not request fencing: remove the annotation "
           + FencingRequest.ANNOTATION + ", or have the namespace added to the servers' --fencing-namespaces");
     }
+  }
+
+  boolean allows(String namespace) {
+    return allowed.isEmpty() || allowed.contains(namespace);
   }
 
   private static boolean requests(Optional<ObjectNode> object) {

@@ -11,7 +11,11 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.types.storage.v1.VolumeBindingMode;
+import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.VolumeClaims;
+import dev.keelson.orchestrator.volume.data.ReplicaEdits;
+import dev.keelson.orchestrator.volume.data.Replicas;
+import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.util.List;
 import java.util.Optional;
@@ -37,11 +41,34 @@ final class NodeVolumes {
   }
 
   void check(Review review, String node) {
+    var replicas = review.old(PersistentVolume.TYPE).flatMap(Replicas::of);
+    if (review.operation() == Operation.UPDATE && replicas.isPresent()) {
+      checkReplicas(review, node, replicas.get());
+      return;
+    }
     review.old(PersistentVolume.TYPE).ifPresent(volume -> requireOwn(review, node, volume));
     review.object(PersistentVolume.TYPE).ifPresent(volume -> requireOwn(review, node, volume));
     if (review.operation() != Operation.DELETE) {
       checkClaim(review, node, review.object(PersistentVolume.TYPE).orElseThrow());
       checkTransfer(review, node);
+    }
+    if (review.operation() == Operation.UPDATE) {
+      throw review.forbidden("node \"" + node + "\" can only update replicated volumes");
+    }
+  }
+
+  private static void checkReplicas(Review review, String node, Replicas before) {
+    var volume = review.object(PersistentVolume.TYPE).orElseThrow();
+    var after = Replicas.of(volume).orElse(Replicas.NONE);
+    var violation = new ReplicaEdits(node, before, after).violation();
+    if (violation.isPresent()) {
+      throw review.forbidden("node \"" + node + "\" cannot " + violation.get());
+    }
+    var expected = after.annotate(review.old(PersistentVolume.TYPE).orElseThrow());
+    VolumeAnnotations.put(expected, Replicas.ANNOTATION, volume.annotation(Replicas.ANNOTATION));
+    if (!expected.spec().json().equals(volume.spec().json()) || !expected.editMetadata().removeManagedFields().json()
+        .equals(volume.copy().editMetadata().removeManagedFields().json())) {
+      throw review.forbidden("node \"" + node + "\" can only change the annotation " + Replicas.ANNOTATION);
     }
   }
 
@@ -50,7 +77,8 @@ final class NodeVolumes {
     var conditions = (terms.size() == 1 ? terms.getFirst() : NodeSelectorTerm.ABSENT).matchExpressions();
     var condition = conditions.size() == 1 ? conditions.getFirst() : NodeSelectorRequirement.ABSENT;
     boolean own = volume.spec().hasLocal() && condition.key().equals("kubernetes.io/hostname")
-        && condition.operator() == NodeSelectorOperator.IN && condition.values().equals(List.of(node));
+        && condition.operator() == NodeSelectorOperator.IN && condition.values().equals(List.of(node))
+        && !ReplicatedStorage.isReplicated(volume);
     if (!own) {
       throw review.forbidden("node \"" + node + "\" can only manage local volumes that are pinned to itself");
     }
