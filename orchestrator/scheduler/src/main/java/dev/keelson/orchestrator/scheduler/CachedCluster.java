@@ -85,6 +85,11 @@ final class CachedCluster implements ClusterObjects {
   }
 
   @Override
+  public boolean isReplicated(String namespace, String claim) {
+    return volumes.isReplicated(new ObjectKey(namespace, claim));
+  }
+
+  @Override
   public Optional<DeviceObjects> devices() {
     return devices;
   }

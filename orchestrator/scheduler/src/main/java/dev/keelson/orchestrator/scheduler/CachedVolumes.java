@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects.Claim;
 import dev.keelson.orchestrator.scheduler.snapshot.VolumeFacts.Attachment;
 import dev.keelson.orchestrator.scheduler.snapshot.VolumeTopology;
+import dev.keelson.orchestrator.scheduler.snapshot.node.NodeTerm;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeAccessMode;
@@ -20,8 +21,10 @@ import dev.keelson.orchestrator.volume.CsiVolume;
 import dev.keelson.orchestrator.volume.VolumeClaims;
 import dev.keelson.orchestrator.volume.VolumeMatch;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -104,8 +107,19 @@ final class CachedVolumes {
     var preBound = VolumeMatch.findReserved(claim, volumes.all());
     var suitable = preBound.isPresent() ? preBound.stream().toList() : VolumeMatch.findAvailable(claim, volumes.all());
     var free = suitable.stream().filter(volume -> isFor(key, volume.name())).map(VolumeReader::read).toList();
-    return new Claim.Waiting(free, VolumeReader.topologies(storageClass), VolumeReader.provisioner(storageClass),
+    var made = ReplicatedStorage.isReplicated(storageClass) ? nodesWithDrbd() : VolumeReader.topologies(storageClass);
+    return new Claim.Waiting(free, made, VolumeReader.provisioner(storageClass),
         VolumeClaims.requested(claim).value(), VolumeClaims.selectedNode(claim));
+  }
+
+  private VolumeTopology nodesWithDrbd() {
+    var names = nodes.all().stream().filter(ReplicatedStorage::canHoldCopy).map(Node::name).toList();
+    return names.isEmpty() ? VolumeTopology.NOWHERE : new VolumeTopology(Optional.of(List.of(NodeTerm.named(names))));
+  }
+
+  boolean isReplicated(ObjectKey claim) {
+    return claims.get(claim).flatMap(found -> volumeObject(found.spec().volumeName()))
+        .filter(ReplicatedStorage::isReplicated).isPresent();
   }
 
   private boolean isFor(ObjectKey claim, String volume) {

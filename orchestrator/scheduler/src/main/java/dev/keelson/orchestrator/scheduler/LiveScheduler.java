@@ -30,6 +30,7 @@ import dev.keelson.orchestrator.types.storage.v1.CSIStorageCapacity;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.types.storage.v1.VolumeAttachment;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -89,7 +90,9 @@ public final class LiveScheduler implements AutoCloseable {
     informers.listen(Pod.TYPE, (before, after) -> enqueue(before, after, Inbox.Item.Pod::new));
     informers.listen(Node.TYPE, (before, after) -> enqueue(before, after, Inbox.Item.Node::new));
     informers.listen(Node.TYPE, (before, after) -> {
-      if (after.map(LocalStorage::freeBytes).orElse(0L) > before.map(LocalStorage::freeBytes).orElse(0L)) {
+      if (after.map(LocalStorage::freeBytes).orElse(0L) > before.map(LocalStorage::freeBytes).orElse(0L)
+          || (after.filter(ReplicatedStorage::canHoldCopy).isPresent()
+              && before.filter(ReplicatedStorage::canHoldCopy).isEmpty())) {
         inbox.put(new Inbox.Item.Volumes());
       }
     });

@@ -22,6 +22,9 @@ public interface ClusterObjects {
   /** Whether only one pod may use the claim at a time (ReadWriteOncePod). */
   boolean isExclusive(String namespace, String claim);
 
+  /** Whether several nodes may be able to mount a claim's volume, but only one at a time. */
+  boolean isReplicated(String namespace, String claim);
+
   /** Returns what a claim counts as towards a node's attach limit: its CSI volume, or a placeholder while unbound. */
   Optional<VolumeFacts.Attachment> attachment(String namespace, String claim);
 

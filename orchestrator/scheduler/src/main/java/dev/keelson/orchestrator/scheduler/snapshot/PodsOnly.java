@@ -34,6 +34,11 @@ public class PodsOnly implements ClusterObjects {
   }
 
   @Override
+  public boolean isReplicated(String namespace, String claim) {
+    return false;
+  }
+
+  @Override
   public Optional<VolumeFacts.Attachment> attachment(String namespace, String claim) {
     return Optional.empty();
   }

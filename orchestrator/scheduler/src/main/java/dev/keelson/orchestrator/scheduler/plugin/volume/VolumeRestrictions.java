@@ -9,17 +9,23 @@ import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.PodDemand.VolumeClaim;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Rejects nodes with a conflicting use of the same disk, and pods whose claim only one pod in the cluster may use. */
+/**
+ * Rejects nodes with a conflicting use of the same disk, and pods whose claim only one pod in the cluster may use.
+ * Keeps the pods of a replicated claim on one node.
+ */
 public final class VolumeRestrictions implements Filter {
   private static final Optional<FilterFailure> DISK =
       Optional.of(FilterFailure.resolvable("node(s) had no available disk"));
   private static final Optional<FilterFailure> IN_USE = Optional.of(FilterFailure.resolvable(
       "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by"
           + " another pod"));
+  private static final Optional<FilterFailure> ELSEWHERE = Optional.of(FilterFailure.unresolvable(
+      "node(s) cannot mount a replicated volume that a pod on another node uses"));
 
   @Override
   public String name() {
@@ -31,12 +37,17 @@ public final class VolumeRestrictions implements Filter {
     var exclusive = pod.demand().claims().stream().map(VolumeClaim::name)
         .filter(claim -> snapshot.cluster().isExclusive(pod.id().namespace(), claim))
         .collect(Collectors.toUnmodifiableSet());
-    if (exclusive.isEmpty() && pod.demand().disks().isEmpty()) {
+    var replicated = pod.demand().claims().stream().map(VolumeClaim::name)
+        .filter(claim -> snapshot.cluster().isReplicated(pod.id().namespace(), claim))
+        .collect(Collectors.toUnmodifiableSet());
+    if (exclusive.isEmpty() && replicated.isEmpty() && pod.demand().disks().isEmpty()) {
       return new Preparation.Skip();
     }
     long users = exclusive.isEmpty()
         ? 0 : snapshot.nodes().stream().mapToLong(node -> users(node, pod, exclusive)).sum();
-    return new Preparation.PerNode(new ConflictCheck(pod, exclusive, users));
+    var holders = replicated.isEmpty() ? List.<String>of() : snapshot.nodes().stream()
+        .filter(node -> users(node, pod, replicated) > 0).map(node -> node.facts().name()).toList();
+    return new Preparation.PerNode(new ConflictCheck(pod, exclusive, users, holders));
   }
 
   private static long users(NodeInfo node, PodInfo pod, Set<String> claims) {
@@ -48,12 +59,18 @@ public final class VolumeRestrictions implements Filter {
         && other.demand().claims().stream().anyMatch(claim -> claims.contains(claim.name()));
   }
 
-  /** {@code users}: how many pods of the cluster use one of the exclusive claims. */
-  private record ConflictCheck(PodInfo pod, Set<String> exclusive, long users) implements Check {
+  /**
+   * @param users how many pods of the cluster use one of the exclusive claims
+   * @param holders the nodes whose pods use one of the replicated claims
+   */
+  private record ConflictCheck(PodInfo pod, Set<String> exclusive, long users, List<String> holders) implements Check {
     @Override
     public Optional<FilterFailure> findFailure(NodeInfo node) {
       if (users > 0) {
         return IN_USE;
+      }
+      if (!holders.stream().allMatch(node.facts().name()::equals)) {
+        return ELSEWHERE;
       }
       return node.pods().stream().anyMatch(other -> pod.demand().hasDiskConflict(other.demand()))
           ? DISK : Optional.empty();
@@ -62,7 +79,8 @@ public final class VolumeRestrictions implements Filter {
     @Override
     public Check afterPodChange(NodeInfo before, NodeInfo after) {
       return exclusive.isEmpty() ? this : new ConflictCheck(pod, exclusive,
-          users - VolumeRestrictions.users(before, pod, exclusive) + VolumeRestrictions.users(after, pod, exclusive));
+          users - VolumeRestrictions.users(before, pod, exclusive) + VolumeRestrictions.users(after, pod, exclusive),
+          holders);
     }
   }
 

@@ -1,6 +1,8 @@
 package dev.keelson.orchestrator.scheduler.snapshot.node;
 
 import dev.keelson.orchestrator.selector.LabelSelector;
+import dev.keelson.orchestrator.selector.Operator;
+import dev.keelson.orchestrator.selector.Requirement;
 import dev.keelson.orchestrator.types.core.v1.NodeSelector;
 import dev.keelson.orchestrator.types.core.v1.NodeSelectorTerm;
 import java.util.List;
@@ -18,6 +20,12 @@ public record NodeTerm(LabelSelector labels, LabelSelector fields) {
   /** Reads the terms of a valid {@code NodeSelector}. */
   public static List<NodeTerm> allOf(NodeSelector selector) {
     return selector.nodeSelectorTerms().stream().map(NodeTerm::of).toList();
+  }
+
+  /** Selects the nodes with these names. */
+  public static NodeTerm named(List<String> names) {
+    return new NodeTerm(LabelSelector.EVERYTHING,
+        new LabelSelector(List.of(new Requirement(NAME, Operator.IN, names))));
   }
 
   public static NodeTerm of(NodeSelectorTerm term) {

@@ -86,6 +86,11 @@ final class VolumePluginsTest {
     }
 
     @Override
+    public boolean isReplicated(String namespace, String claim) {
+      return claim.equals("replicated");
+    }
+
+    @Override
     public Optional<Attachment> attachment(String namespace, String claim) {
       return claims.get(claim) instanceof Claim.Bound(var volume) ? volume.attachment() : Optional.empty();
     }
@@ -156,6 +161,13 @@ final class VolumePluginsTest {
     assertEquals("0/2 nodes are available: 2 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod"
         + " access mode already in-use by another pod.",
         outcome(user("second", "exclusive"), cluster(claims, busy, node("n", ""))));
+  }
+
+  @Test
+  void the_pods_of_a_replicated_claim_share_a_node() {
+    var claims = Map.<String, Claim>of("replicated", new Claim.Bound(volume("v", VolumeTopology.EVERYWHERE)));
+    var busy = node("busy", "").plus(user("first", "replicated").on("busy"));
+    assertEquals("busy", outcome(user("second", "replicated"), cluster(claims, node("a", ""), busy, node("z", ""))));
   }
 
   @Test
