@@ -29,6 +29,8 @@ import dev.keelson.orchestrator.volume.data.BackupCopy;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobItem;
 import dev.keelson.orchestrator.volume.data.Peer;
+import dev.keelson.orchestrator.volume.data.Replica;
+import dev.keelson.orchestrator.volume.data.Replicas;
 import dev.keelson.orchestrator.volume.data.Repository;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.orchestrator.volume.data.Transfer.Phase;
@@ -85,6 +87,30 @@ final class TransfersTest {
   private static void assertFails(String expected, Executable call) {
     var message = String.valueOf(assertThrows(IOException.class, call).getMessage());
     assertTrue(message.contains(expected), message);
+  }
+
+  @Test
+  void a_conversion_and_a_restore_commit_a_record_with_one_copy_to_adopt() throws Exception {
+    nodes.deploy("data");
+    assertFails("node b needs the package drbd-utils",
+        () -> nodes.transfers().move(CLAIM, "b", new Transfer.Move(true)));
+    for (var node : List.of("a", "b")) {
+      nodes.admin.patch(Node.TYPE, ObjectKey.of(node), Patch.merge(Yaml.object("""
+          metadata: {annotations: {keelson.dev/drbd: v1, keelson.dev/volume-room: 99000000 v1}}
+          status: {nodeInfo: {kubeletVersion: v1}}
+          """)).status());
+    }
+    nodes.transfers().move(CLAIM, "b", new Transfer.Move(true));
+    assertEquals(List.of(Phase.DONE), driveTo(Phase.DONE, "data"));
+    var converted = Replicas.of(nodes.state("data").volume()).orElseThrow();
+    assertEquals(List.of(Replica.requested("b")), converted.copies());
+    assertTrue(converted.isCurrent("b"));
+
+    nodes.restore(CLAIM, "a");
+    assertEquals(List.of(Phase.DONE), driveTo(Phase.DONE, "data"));
+    var restored = nodes.state("data").volume();
+    assertEquals(List.of(Replica.requested("a")), Replicas.of(restored).orElseThrow().copies());
+    assertEquals(List.of("a"), PersistentVolumes.localNodes(restored));
   }
 
   @Test

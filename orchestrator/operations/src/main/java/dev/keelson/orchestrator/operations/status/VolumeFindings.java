@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
+import dev.keelson.orchestrator.volume.data.Replicas;
 import dev.keelson.orchestrator.volume.data.RepositoryHealth;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -53,6 +54,8 @@ public final class VolumeFindings implements StatusSection {
         var entry = report.list("volumes").addObject().put("claim", PersistentVolumes.claim(volume).toString())
             .put("node", node.get());
         entries.put(volume.name(), entry);
+        Replicas.of(volume)
+            .ifPresent(replicas -> ReplicaFindings.add(report, entry, PersistentVolumes.claim(volume), replicas));
         var time = times.get(volume.name());
         if (time != null) {
           entry.put("lastBackup", time.toString())
@@ -145,6 +148,9 @@ public final class VolumeFindings implements StatusSection {
 
   private static String line(JsonNode volume) {
     return "\n  " + volume.path("claim").asText() + ": " + (volume.has("ageSeconds")
-        ? "backed up " + BackupFindings.formatDuration(volume.path("ageSeconds").asLong()) + " ago" : "no backup");
+        ? "backed up " + BackupFindings.formatDuration(volume.path("ageSeconds").asLong()) + " ago" : "no backup")
+        + volume.path("copies").valueStream()
+            .map(copy -> ", " + copy.path("node").asText() + " " + copy.path("state").asText())
+            .collect(Collectors.joining());
   }
 }

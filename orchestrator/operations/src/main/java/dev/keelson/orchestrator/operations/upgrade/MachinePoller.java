@@ -20,8 +20,11 @@ import dev.keelson.orchestrator.operations.upgrade.Step.State;
 import dev.keelson.orchestrator.operations.volume.Agents;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.upgrade.MachineReport;
 import dev.keelson.orchestrator.value.RecordJson;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
+import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -53,6 +56,11 @@ record MachinePoller(RestClient client, PeerRequests peers, String self, Instant
 
   List<MemberHealth> members() {
     return MemberHealth.of(new ServerView("", client.read(MemberRoutes.STATUS)), clock.instant());
+  }
+
+  List<ObjectKey> singleCopies() {
+    return client.list(PersistentVolume.TYPE, Selection.ALL).stream().filter(ReplicatedStorage::lacksRedundancy)
+        .map(PersistentVolumes::claim).toList();
   }
 
   /** Queries all machines, in upgrade order. This server, where the administrator works, is the last server. */

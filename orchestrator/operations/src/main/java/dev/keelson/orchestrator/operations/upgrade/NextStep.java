@@ -59,8 +59,9 @@ final class NextStep {
     if (next.isEmpty() || !updated.inProgress() || !updated.stepsIn(State.STAGING).isEmpty() || busy) {
       return updated;
     }
-    return quorum.obstacle(next.get().machine()).map(obstacle -> plan.with(steps, obstacle)).orElseGet(() -> plan.with(
-        steps.stream().map(step -> step.equals(next.get()) ? step.with(State.INSTALLING, "") : step).toList(), ""));
+    var started = steps.stream().map(step -> step.equals(next.get()) ? step.with(State.INSTALLING, "") : step).toList();
+    return quorum.obstacleToStart(next.get().machine()).map(obstacle -> plan.with(steps, obstacle))
+        .orElseGet(() -> plan.with(started, ""));
   }
 
   private static Step advanceInstalling(Upgrade plan, Step step, Observation seen, Duration unchanged) {

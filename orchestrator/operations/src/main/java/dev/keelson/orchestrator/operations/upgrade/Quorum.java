@@ -1,12 +1,27 @@
 package dev.keelson.orchestrator.operations.upgrade;
 
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.status.MemberHealth;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Decides from the members' health whether the cluster can spare a machine for a restart. */
-record Quorum(List<MemberHealth> members) {
+/**
+ * Decides from the members' health whether the cluster can spare a machine for a restart.
+ *
+ * @param singleCopies the replicated claims that have only one current copy
+ */
+record Quorum(List<MemberHealth> members, List<ObjectKey> singleCopies) {
+  Quorum(List<MemberHealth> members) {
+    this(members, List.of());
+  }
+
+  /** Like {@link #obstacle}, for a step that has not begun. */
+  Optional<String> obstacleToStart(Machine machine) {
+    return obstacle(machine).or(() -> singleCopies.stream().findFirst()
+        .map(claim -> "claim " + claim + " has only one current copy; see \"keelson volumes\""));
+  }
+
   Optional<MemberHealth> find(Machine machine) {
     return members.stream().filter(each -> each.member().id().equals(machine.member())).findFirst();
   }

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
 import dev.keelson.orchestrator.types.batch.v1.Job;
+import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -13,7 +14,9 @@ import dev.keelson.orchestrator.types.core.v1.PodTemplateSpec;
 import dev.keelson.orchestrator.types.core.v1.ReplicationController;
 import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
+import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -59,6 +62,20 @@ record ClaimGroup(List<PersistentVolume> volumes, List<Pod> pods) {
   /** Returns the node that will have the volume once its running transfer, if any, has finished. */
   static String eventualNode(PersistentVolume volume) {
     return Transfer.running(volume).map(Transfer::target).or(() -> PersistentVolumes.localNode(volume)).orElseThrow();
+  }
+
+  /** Returns the nodes that have a current copy of each replicated volume. Throws if the wanted node has not. */
+  List<Node> nodesWithCopies(List<Node> nodes, String wanted) throws IOException {
+    var fitting = new ArrayList<>(nodes);
+    for (var volume : volumes.stream().filter(ReplicatedStorage::isReplicated).toList()) {
+      var holders = PersistentVolumes.localNodes(volume);
+      if (!wanted.isEmpty() && !holders.contains(wanted)) {
+        throw new IOException("the pods also use the replicated claim " + PersistentVolumes.claim(volume)
+            + ", which has no current copy on " + wanted + "; move a copy there first");
+      }
+      fitting.removeIf(node -> !holders.contains(node.name()));
+    }
+    return fitting;
   }
 
   private static Pod asRecreated(ApiClient client, Pod pod) {

@@ -10,6 +10,7 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaimPhase;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.VolumeClaims;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.io.IOException;
 
@@ -52,8 +53,12 @@ record Expansion(ApiClient client, Disks disks, EventRecorder events) {
     if (VolumeClaims.requested(claim).compareTo(size) > 0) {
       size = VolumeClaims.requested(claim);
     }
-    disks.grow(node, volume.name(), size.value());
     var grown = volume.copy();
+    if (ReplicatedStorage.isReplicated(volume)) {
+      grown = new ReplicatedClaim(client, ObjectKey.of(claim)).grow(size.value()).copy();
+    } else {
+      disks.grow(node, volume.name(), size.value());
+    }
     grown.editSpec().editCapacity().texts().put(STORAGE, size.text());
     client.update(PersistentVolume.TYPE, grown); // fails if a move has begun meanwhile, with the old size
     var expanded = claim.copy();

@@ -11,6 +11,8 @@ import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.Replicas;
+import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.math.BigDecimal;
 import java.util.Map;
@@ -32,16 +34,18 @@ final class NewClaim {
     if (from.sized()) {
       annotations.put(LocalStorage.ENFORCED_SIZE, "true");
     }
-    var policy = Optional.of(from.storageClass()).filter(name -> !name.isEmpty())
-        .flatMap(name -> client.find(StorageClass.TYPE, ObjectKey.of(name))).map(StorageClass::reclaimPolicyText);
+    var storageClass = Optional.of(from.storageClass()).filter(name -> !name.isEmpty())
+        .flatMap(name -> client.find(StorageClass.TYPE, ObjectKey.of(name)));
     var spec = volume.editSpec().setStorageClassName(from.storageClass())
-        .setPersistentVolumeReclaimPolicyText(policy.orElse("Retain"))
+        .setPersistentVolumeReclaimPolicyText(storageClass.map(StorageClass::reclaimPolicyText).orElse("Retain"))
         .setCapacity(Map.of("storage", new Quantity(BigDecimal.valueOf(bytes), Quantity.Form.BINARY)));
     spec.editAccessModes().texts().addAll(from.accessModes());
     spec.editClaimRef().setApiVersion("v1").setKind("PersistentVolumeClaim")
         .setNamespace(claim.namespace()).setName(claim.name());
     // Only the agent knows the real path, which the commit sets.
-    return PersistentVolumes.setLocation(transfer.annotate(volume), transfer.target(), "/nonexistent/" + volume.name());
+    var placed = PersistentVolumes.setLocation(transfer.annotate(volume), transfer.target(),
+        PersistentVolumes.unknownPath(volume.name()));
+    return storageClass.filter(ReplicatedStorage::isReplicated).isPresent() ? Replicas.NONE.annotate(placed) : placed;
   }
 
   static Outcome ensure(TransferState state, Map<String, String> labels) {

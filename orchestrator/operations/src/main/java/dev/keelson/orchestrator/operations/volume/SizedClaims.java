@@ -26,45 +26,36 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * While this server leads, creates the class {@code local-sized} and expands the claims whose size is enforced. The
- * worker "sized claims" owns the fields. During each term as leader, it runs four workers on a queue of claims.
+ * While this server leads, creates the classes {@code local-sized} and {@code replicated}, and expands the claims whose
+ * size is enforced. During each term as leader, it runs four workers on a queue of claims.
  */
 public final class SizedClaims {
   private static final Logger LOG = LoggerFactory.getLogger(SizedClaims.class);
   private static final ObjectKey CLASS = ObjectKey.of("local-sized");
-  private static final Duration LEADER_CHECK = Duration.ofSeconds(1);
   private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
   /** A node that is down must not delay the claims of others. */
   private static final int WORKERS = 4;
 
   private final RestClient client;
   private final SecureRandom random = new SecureRandom();
-  /** Holds the informers and workers of the current term as leader. */
-  private final Closer term = new Closer();
-  private boolean inTerm;
 
   private SizedClaims(RestClient client) {
     this.client = client;
   }
 
   public static AutoCloseable start(RestClient client, BooleanSupplier leads) {
-    var claims = new SizedClaims(client);
-    return Workers.SYSTEM.named("sized claims").onlyWhile(leads, LEADER_CHECK).cleanUp(claims::endTerm)
-        .repeat(LEADER_CHECK, claims::beginTerm)::cancel;
+    return LeaderTerm.start(Workers.SYSTEM.named("sized claims"), leads, new SizedClaims(client)::beginTerm);
   }
 
-  private void beginTerm() {
-    if (inTerm) {
-      return;
-    }
-    term.close(); // An earlier attempt may have failed half-way.
+  private void beginTerm(Closer term) {
     var queue = term.add(new WorkQueue<ObjectKey>(SystemTime.CLOCK, RETRIES));
     var writer = term.add(EventWriter.start(client, SystemTime.CLOCK));
-    // The first agent creates the class "local". A cluster without agents gets neither class.
+    // The first agent creates the class "local". A cluster without agents gets none of the classes.
     var _ = term.add(TypedInformer.start(client, StorageClass.TYPE, Selection.ofFields("metadata.name=local"), random))
         .listen((_, after) -> after.filter(found -> found.provisioner().equals(VolumeAnnotations.LOCAL_PROVISIONER))
             .ifPresent(_ -> queue.add(CLASS)));
@@ -76,12 +67,6 @@ public final class SizedClaims {
       term.add(Workers.SYSTEM.named("claim expansion")
           .start(queue.drainTo(key -> handle(key, queue, expansion)))::cancel);
     }
-    inTerm = true;
-  }
-
-  private void endTerm() {
-    inTerm = false;
-    term.close();
   }
 
   /** Each attempt has its own id, because an agent remembers the result of a job. */
@@ -94,8 +79,10 @@ public final class SizedClaims {
     try {
       if (!key.equals(CLASS)) {
         expansion.run(key);
-      } else if (client.find(StorageClass.TYPE, CLASS).isEmpty()) {
-        client.createIfAbsent(StorageClass.TYPE, "", storageClass());
+      } else {
+        Stream.of(storageClass(), ReplicaProvisioner.storageClass())
+            .filter(each -> client.find(StorageClass.TYPE, ObjectKey.of(each)).isEmpty())
+            .forEach(each -> client.createIfAbsent(StorageClass.TYPE, "", each));
       }
       queue.forget(key);
     } catch (IOException | RuntimeException failed) {

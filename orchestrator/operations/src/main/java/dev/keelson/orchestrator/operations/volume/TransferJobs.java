@@ -13,6 +13,7 @@ import dev.keelson.orchestrator.volume.data.JobState;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Peer;
 import dev.keelson.orchestrator.volume.data.Repository;
+import dev.keelson.orchestrator.volume.data.RepositoryOptions;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,9 +88,12 @@ final class TransferJobs {
         .toLowerCase(Locale.ROOT).replace('_', '-');
     boolean restores = kind == Kind.RESTORE;
     boolean streams = kind == Kind.RECEIVE || kind == Kind.SEND || kind == Kind.SEND_LAST;
-    var item = new JobItem(volume.name(), PersistentVolumes.capacity(volume).value(), LocalStorage.isSized(volume),
-        transfer.origin(), restores ? new Catalog(agents.client()).password(transfer.origin()) : "",
-        transfer.work() instanceof Transfer.Restore restore ? restore.snapshots() : List.of());
+    boolean replicated = state.replicates() && (restores || kind == Kind.RECEIVE || kind == Kind.FLUSH);
+    var item = new JobItem(volume.name(), PersistentVolumes.capacity(volume).value(),
+        replicated || LocalStorage.isSized(volume), transfer.origin(),
+        restores ? new Catalog(agents.client()).password(transfer.origin()) : "",
+        transfer.work() instanceof Transfer.Restore restore ? restore.snapshots() : List.of(), RepositoryOptions.NONE,
+        replicated);
     return new Job(id, kind, transfer.id(), List.of(item), restores ? secret.require().repository() : Repository.NONE,
         streams ? peer(transfer) : Peer.NONE);
   }

@@ -4,6 +4,9 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
+import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.Replicas;
+import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.orchestrator.volume.data.Transfer.Phase;
 import java.util.Map;
@@ -41,8 +44,18 @@ record TransferState(ApiClient client, PersistentVolume volume, Transfer transfe
 
   /** The commit point: one update changes the phase and makes the volume refer to the new copy. */
   void commit(String path) {
-    write(stored -> PersistentVolumes.setLocation(transfer.inPhase(Phase.COMMITTED).annotate(stored), transfer.target(),
-        path));
+    write(stored -> {
+      var moved =
+          PersistentVolumes.setLocation(transfer.inPhase(Phase.COMMITTED).annotate(stored), transfer.target(), path);
+      return !replicates() ? moved : Replicas.of(stored).orElse(Replicas.NONE)
+          .replacedBy(transfer.target(), LocalStorage.allocation(PersistentVolumes.capacity(stored).value()))
+          .annotate(moved);
+    });
+  }
+
+  /** Whether the volume is replicated after the commit. */
+  boolean replicates() {
+    return ReplicatedStorage.isReplicated(volume) || transfer.work().equals(new Transfer.Move(true));
   }
 
   boolean write(UnaryOperator<PersistentVolume> change) {

@@ -14,10 +14,13 @@ import dev.keelson.orchestrator.types.core.v1.Namespace;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
+import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.BackupCopy;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
+import dev.keelson.orchestrator.volume.data.Replicas;
+import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import dev.keelson.orchestrator.volume.data.Repository;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.orchestrator.volume.data.Transfer.Phase;
@@ -41,6 +44,11 @@ public record Transfers(RestClient client) {
 
   /** Starts moving a claim and its pods' other local claims, and returns their volumes. {@code node} may be empty. */
   public List<String> move(ObjectKey claim, String node) throws IOException, InterruptedException {
+    return move(claim, node, new Transfer.Move());
+  }
+
+  /** Like {@link #move(ObjectKey, String)}. Replicated volumes of the pods stay, so the node must have their copies. */
+  List<String> move(ObjectKey claim, String node, Transfer.Move work) throws IOException, InterruptedException {
     var own = volumeOf(claim);
     var group = ClaimGroup.of(client, claim);
     var running = group.volumes().stream()
@@ -49,32 +57,45 @@ public record Transfers(RestClient client) {
     var wanted = node.isEmpty() && !running.isEmpty() ? running.getFirst().transfer().target() : node;
     var ids = new LinkedHashMap<String, String>();
     for (var state : running) {
-      if (!state.transfer().isMove() || !state.transfer().target().equals(wanted)) {
+      if (!state.transfer().work().equals(work) || !state.transfer().target().equals(wanted)) {
         throw busyError(state.volume(), state.transfer());
       }
       ids.put(state.volume().name(), state.transfer().id());
     }
-    var toMove = group.volumes().stream()
+    var toMove = group.volumes().stream().filter(volume -> !ReplicatedStorage.isReplicated(volume))
         .filter(volume -> !ids.containsKey(volume.name()) && !nodeOf(volume).equals(wanted)).toList();
     if (toMove.isEmpty() && ids.isEmpty()) {
       throw new IOException("claim " + claim + " is already on node " + wanted + "; choose another node");
     }
     if (!toMove.isEmpty()) {
       long bytes = bytesToMove(toMove);
-      var nodes = nodes(wanted);
+      var nodes = group.nodesWithCopies(nodes(wanted), wanted);
       var target = new TargetPlan(nodeOf(own), bytes, group.pods(),
           Optional.of(PodFit.read(client, nodes, group.pods()))).chooseReachable(nodes, wanted);
+      if (work.replicates()) {
+        requireReplication(claim, toMove, target);
+      }
       var leaving = toMove.stream().filter(volume -> !nodeOf(volume).equals(target)).toList();
       for (var volume : leaving) {
         ids.put(volume.name(), running.isEmpty() ? randomHex(ID_BYTES) : reservedId(running.getFirst(), volume));
       }
       for (var volume : leaving) {
-        start(volume, Transfer.begin(requireNonNull(ids.get(volume.name())), new Transfer.Move(), nodeOf(volume),
-            target, storeRevision()),
+        start(volume, Transfer.begin(requireNonNull(ids.get(volume.name())), work, nodeOf(volume), target,
+            storeRevision()),
             new TransferSecret.Content(randomHex(TOKEN_BYTES), Repository.NONE, ids, Map.of(), Map.of()));
       }
     }
     return List.copyOf(ids.keySet());
+  }
+
+  private void requireReplication(ObjectKey claim, List<PersistentVolume> volumes, String target) throws IOException {
+    var nodes = ReplicaNodes.read(client, claim,
+        volumes.stream().mapToLong(volume -> PersistentVolumes.capacity(volume).value()).sum());
+    var obstacle = nodes.obstacle(target, "").or(() -> nodes.choose(List.of(target)).isPresent() ? Optional.empty()
+        : Optional.of("it needs a second node, but " + nodes.shortage(List.of(target))));
+    if (obstacle.isPresent()) {
+      throw new IOException("claim " + claim + " cannot be replicated: " + obstacle.get());
+    }
   }
 
   /** Returns the ID that a running move has reserved for a volume whose transfer a killed command did not start. */
@@ -138,7 +159,9 @@ public record Transfers(RestClient client) {
     // Only the repository knows how much a plain volume holds, so the agent checks that.
     var plan = new TargetPlan(volume != null ? nodeOf(volume) : "", sized ? bytes : 0, group.pods(), Optional.empty());
     var wanted = node.isEmpty() ? defaultNode(group, plan, candidates.getFirst()) : node;
-    var nodes = nodes(wanted);
+    var nodes = fitting(nodes(wanted), wanted, volume != null ? ReplicatedStorage.isReplicated(volume)
+        : !from.storageClass().isEmpty() && client.find(StorageClass.TYPE, ObjectKey.of(from.storageClass()))
+            .filter(ReplicatedStorage::isReplicated).isPresent());
     var transfer = Transfer.begin(randomHex(ID_BYTES), new Transfer.Restore(from.volume(), snapshots), plan.source(),
         plan.choose(nodes, wanted), storeRevision());
     new RestoreFit(client, into, group, nodes, transfer).check(destination.othersFollow()).forEach(destination.warn());
@@ -160,9 +183,13 @@ public record Transfers(RestClient client) {
       throw busyError(last.volume(), last.transfer());
     }
     var volume = volumeOf(claim);
+    if (copy.setAside().isEmpty() && Replicas.of(volume).orElse(Replicas.NONE).isIncomplete(node)) {
+      throw new IOException("the copy on node " + node + " is incomplete, because its resynchronisation did not finish;"
+          + " restore a backup instead");
+    }
     var group = ClaimGroup.of(client, claim);
     var plan = new TargetPlan(nodeOf(volume), 0, group.pods(), Optional.empty());
-    var nodes = nodes(node);
+    var nodes = fitting(nodes(node), node, ReplicatedStorage.isReplicated(volume));
     var transfer = Transfer.begin(randomHex(ID_BYTES), copy, plan.source(), plan.choose(nodes, node), storeRevision());
     var pods = inheritedPods(volume, last);
     new RestoreFit(client, claim, group, nodes, transfer).check(destination.othersFollow()).forEach(destination.warn());
@@ -212,6 +239,18 @@ public record Transfers(RestClient client) {
       var _ = new Agents(client).inventory(wanted); // an old agent would otherwise be reported as having no room
     }
     return nodes;
+  }
+
+  /** Leaves out the nodes without DRBD for a replicated volume. Throws if the wanted node is among them, or all. */
+  private static List<Node> fitting(List<Node> nodes, String wanted, boolean isReplicated) throws IOException {
+    var able = nodes.stream().filter(node -> !isReplicated || ReplicatedStorage.canHoldCopy(node)).toList();
+    for (var node : nodes) {
+      if ((able.isEmpty() || node.name().equals(wanted)) && !able.contains(node)) {
+        throw new IOException("the volume is replicated, so node " + node.name() + " "
+            + ReplicatedStorage.requirements(node));
+      }
+    }
+    return able;
   }
 
   /** The store's current revision. The volume's resourceVersion may be older than the last restore of the cluster. */

@@ -1,5 +1,6 @@
 package dev.keelson.orchestrator.operations.volume;
 
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
@@ -18,9 +19,22 @@ public record VolumeMover(RestClient client, Consumer<String> out) {
     }
   }
 
+  /** Like {@link #move}, and makes the claims replicated ones. Returns when each has two current copies. */
+  public void replicate(ObjectKey claim, String node) throws IOException, InterruptedException {
+    for (var name : start(claim, node, new Transfer.Move(true))) {
+      follow(name);
+      var _ = new ReplicaMover(client, PersistentVolumes.claim(volume(name)), out).follow(Wait.forever());
+    }
+  }
+
   /** Starts a move without waiting, and returns the names of the volumes. */
   public List<String> start(ObjectKey claim, String node) throws IOException, InterruptedException {
-    var volumes = new Transfers(client).move(claim, node);
+    return start(claim, node, new Transfer.Move());
+  }
+
+  private List<String> start(ObjectKey claim, String node, Transfer.Move work)
+      throws IOException, InterruptedException {
+    var volumes = new Transfers(client).move(claim, node, work);
     volumes.stream().map(name -> PersistentVolumes.claim(volume(name))).filter(other -> !other.equals(claim))
         .forEach(other -> out.accept("Moving " + other + " too, because it shares a pod with " + claim));
     return volumes;

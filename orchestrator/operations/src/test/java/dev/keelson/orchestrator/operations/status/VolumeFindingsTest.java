@@ -8,6 +8,8 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.data.BackupCopy;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
+import dev.keelson.orchestrator.volume.data.Replica;
+import dev.keelson.orchestrator.volume.data.Replicas;
 import dev.keelson.orchestrator.volume.data.RepositoryHealth;
 import java.time.Instant;
 import java.util.List;
@@ -35,6 +37,24 @@ final class VolumeFindingsTest {
   private static BackupRecord backups(String volume, String... times) {
     return new BackupRecord(volume, "ns", volume, "local", List.of(), false, Map.of(),
         Stream.of(times).map(time -> new BackupCopy("s", time, "/b", "s1", "n1", 1, false)).toList());
+  }
+
+  @Test
+  void a_replicated_volume_with_one_current_copy_degrades_the_cluster() {
+    var endpoint = new Replica.Endpoint("a".repeat(88), "10.0.0.1", Replica.Endpoint.PORT_MIN);
+    var replicas = Replicas.blank("n1", "n2", 100).with(Replica.requested("n1").with(endpoint, 100))
+        .with(Replica.requested("n2").with(endpoint, 100).with(new Replica.Status(true, 60, ""))).redundant();
+    var report = new Report(Instant.EPOCH);
+    VolumeFindings.add(report, VIEW, List.of(replicas.annotate(volume("a", "x", "Bound"))), List.of());
+    assertEquals(Optional.of("0 of 1 have a backup\n  ns/a: no backup, n1 Primary, n2 Current"),
+        new VolumeFindings().summary(report.document()));
+    assertEquals(Health.HEALTHY, report.health());
+
+    var degraded = replicas.alone("n1", Instant.EPOCH).annotate(volume("a", "x", "Bound"));
+    VolumeFindings.add(report, VIEW, List.of(degraded), List.of());
+    assertEquals(List.of(new Report.Coded("VolumeNotRedundant", List.of("n2"),
+        "Claim ns/a does not have two current copies (n1 Primary, n2 Syncing 40%).")), report.coded());
+    assertEquals(Health.DEGRADED, report.health());
   }
 
   @Test

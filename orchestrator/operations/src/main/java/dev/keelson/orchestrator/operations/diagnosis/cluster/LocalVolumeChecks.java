@@ -16,6 +16,7 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaimPhase;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
+import dev.keelson.orchestrator.volume.data.Replicas;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,25 +38,37 @@ final class LocalVolumeChecks {
         new Check<>(PersistentVolumeClaim.TYPE,
             claim -> !claim.isDeleting() && claim.status().phase() == PersistentVolumeClaimPhase.BOUND,
             (claim, facts) -> facts.find(PersistentVolume.TYPE, "", claim.spec().volumeName())
-                .flatMap(PersistentVolumes::localNode).flatMap(node -> lostNode(claim, node, facts)).stream().toList()),
+                .flatMap(volume -> lostData(claim, volume, facts)).stream().toList()),
         new Check<>(Node.TYPE, Machines::isServer, LocalVolumeChecks::failedBackups));
   }
 
-  private static Optional<Finding> lostNode(PersistentVolumeClaim claim, String name, Facts facts) {
+  /** A replicated volume is lost only with all its current copies. */
+  private static Optional<Finding> lostData(PersistentVolumeClaim claim, PersistentVolume volume, Facts facts) {
+    var name = claim.namespace() + "/" + claim.name();
+    var replicas = Replicas.of(volume).orElse(Replicas.NONE);
+    var outdated = replicas.peerOf(replicas.primary())
+        .filter(copy -> copy.exists() && !replicas.isCurrent(copy.node()) && !replicas.isIncomplete(copy.node()));
+    var remedy = "Bring the machine back, or " + outdated
+        .map(copy -> "use the outdated copy with \"keelson volumes promote " + name + " " + copy.node() + "\".")
+        .orElse("restore a backup with \"keelson volumes restore " + name + "\".");
+    var lost = PersistentVolumes.localNodes(volume).stream().map(node -> lostNode(claim, node, remedy, facts)).toList();
+    return lost.isEmpty() || lost.contains(Optional.<Finding>empty()) ? Optional.empty() : lost.getFirst();
+  }
+
+  private static Optional<Finding> lostNode(PersistentVolumeClaim claim, String name, String remedy, Facts facts) {
     var node = Ref.of(Node.TYPE, "", name);
     if (facts.isMissing(Node.TYPE, "", name)) {
-      return Optional.of(unreachable(claim, node, "no longer exists", facts).suspecting(node));
+      return Optional.of(unreachable(claim, node, "no longer exists", remedy, facts).suspecting(node));
     }
     return facts.find(Node.TYPE, "", name).flatMap(found -> found.status().condition("Ready"))
         .filter(ready -> !ready.isTrue()).map(Reported::since).map(since ->
-            unreachable(claim, node, "is not ready", facts).since(since).pendingUntil(since.plus(REBOOT_GRACE)));
+            unreachable(claim, node, "is not ready", remedy, facts).since(since)
+                .pendingUntil(since.plus(REBOOT_GRACE)));
   }
 
-  private static Finding unreachable(PersistentVolumeClaim claim, Ref node, String state, Facts facts) {
+  private static Finding unreachable(PersistentVolumeClaim claim, Ref node, String state, String remedy, Facts facts) {
     return Finding.error("VolumeNodeLost", Ref.of(PersistentVolumeClaim.TYPE, claim),
-            "The data is on the node " + node.name() + ", which " + state + ".",
-            "Bring the machine back, or restore a backup with \"keelson volumes restore " + claim.namespace() + "/"
-                + claim.name() + "\".")
+            "The data is on the node " + node.name() + ", which " + state + ".", remedy)
         .withoutSuspects().relatedTo(node).relatedTo(ClaimChecks.liveUsers(claim, facts));
   }
 

@@ -60,7 +60,7 @@ public record ClaimRestorer(RestClient client, S3Flags s3, Optional<String> base
       return holdings.has(claim.get()) ? Optional.empty() : new OtherCopies(claim.get(), holdings).newerDataWarning();
     }
     boolean isKept = client.find(PersistentVolume.TYPE, ObjectKey.of(from.volume()))
-        .flatMap(PersistentVolumes::nodeToDeleteIt).isEmpty();
+        .filter(PersistentVolumes::isDueForDeletion).isEmpty();
     return holdings.copies(from.volume()).stream().filter(each -> isKept && each.copy().role() == NodeCopy.Role.LIVE)
         .findFirst().map(each -> each.text() + " of the deleted claim's volume " + from.volume()
             + ", which may be newer; to continue with it, bind a claim to that volume");

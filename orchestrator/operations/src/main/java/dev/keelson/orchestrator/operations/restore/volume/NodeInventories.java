@@ -7,8 +7,10 @@ import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.operations.backup.volume.LocalClaim;
 import dev.keelson.orchestrator.operations.volume.Agents;
 import dev.keelson.orchestrator.types.core.v1.Node;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.Inventory;
 import dev.keelson.orchestrator.volume.data.NodeCopy;
+import dev.keelson.orchestrator.volume.data.Replicas;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +66,10 @@ public record NodeInventories(Map<String, Inventory> inventories, Set<String> do
   }
 
   boolean has(LocalClaim claim) {
-    return usedBytes(claim.node(), claim.volume().name()).isPresent();
+    var replicas = Replicas.of(claim.volume()).orElse(Replicas.NONE);
+    return PersistentVolumes.localNodes(claim.volume()).stream()
+        .anyMatch(node -> usedBytes(node, claim.volume().name()).isPresent()
+            && replicas.copyOn(node).filter(copy -> copy.status().partial()).isEmpty());
   }
 
   public boolean isUnresponsive(String node) {

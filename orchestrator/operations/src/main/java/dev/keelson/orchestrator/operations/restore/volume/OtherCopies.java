@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.operations.restore.volume;
 import dev.keelson.orchestrator.operations.backup.volume.LocalClaim;
 import dev.keelson.orchestrator.operations.volume.RestoreHistory;
 import dev.keelson.orchestrator.volume.data.NodeCopy;
+import dev.keelson.orchestrator.volume.data.Replicas;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -39,10 +40,12 @@ record OtherCopies(LocalClaim claim, NodeInventories holdings) {
     var history = RestoreHistory.of(volume);
     var incomingName = Transfer.of(volume).map(last -> volume.name() + "." + last.id()).orElse("");
     boolean isInPlace = holdings.has(claim);
+    var replicas = Replicas.of(volume).orElse(Replicas.NONE);
     // On one node, the copy in place is always the one that was used last.
     return holdings.copies(volume.name()).stream().filter(each -> !isInPlace || !each.node().equals(claim.node()))
         .filter(each -> switch (each.copy().role()) {
-          case LIVE, SEALED -> true;
+          case LIVE -> !replicas.involves(each.node()) || (!isInPlace && !replicas.isIncomplete(each.node()));
+          case SEALED -> true;
           case SET_ASIDE -> !history.hasReplaced(each.copy());
           case INCOMING -> !isInPlace && !each.copy().name().equals(incomingName);
         }).sorted(Comparator.comparing(each -> each.copy().role() == NodeCopy.Role.INCOMING)).toList();
