@@ -21,6 +21,7 @@ public enum Check {
   UNITS,
   DIRECTORIES,
   DISK,
+  REPLICATION,
   MEMORY,
   SWAP,
   CLOCK,

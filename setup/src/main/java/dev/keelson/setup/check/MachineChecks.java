@@ -42,6 +42,9 @@ public record MachineChecks(MachineLayout layout, Probe probe, Systemd systemd) 
     findings.addAll(attempt(Check.DIRECTORIES, storage::directories));
     findings.addAll(attempt(Check.DIRECTORIES, storage::kubeletPods));
     findings.addAll(attempt(Check.DISK, storage::disks));
+    if (!needs.isWitness()) {
+      findings.addAll(attempt(Check.REPLICATION, new ReplicationCheck(root, probe, distribution)::check));
+    }
     findings.addAll(attempt(Check.PORTS, new PortChecks(root, probe, systemd, needs)::check));
     findings.addAll(attempt(Check.FIREWALL, new Firewall(root, probe, needs)::check));
     findings.addAll(attempt(Check.SERVERS, servers::reachability));

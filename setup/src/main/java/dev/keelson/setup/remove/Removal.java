@@ -49,9 +49,11 @@ public record Removal(Servers servers, InstantSource clock, Consumer<String> pro
     }
     machine.checkQuorum(view.members());
     if (machine.node().isPresent() && !lost) {
-      new VolumeRescue(new RestClient(servers.transport(view.url())), progress).run(machine.node().get(), volumes);
+      var rest = new RestClient(servers.transport(view.url()));
+      new VolumeRescue(rest, progress).run(machine.node().get(), volumes);
       new Drain(client, machine.node().get().name(), clock, progress)
           .run(timeout, force, machine.member().filter(member -> !member.responds()).isPresent());
+      new ReplicaRescue(rest, progress).run(machine.node().get().name(), timeout, force);
     }
     delete(view, machine, name);
     if (machine.member().isPresent()) {

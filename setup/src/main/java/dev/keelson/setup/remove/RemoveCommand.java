@@ -42,8 +42,8 @@ public final class RemoveCommand implements Callable<Integer> {
   private Duration timeout = Duration.ZERO;
 
   @Option(names = "--force",
-      description = "Ignore PodDisruptionBudgets, and continue after the timeout. A removal that would break the quorum"
-          + " is still refused.")
+      description = "Ignore PodDisruptionBudgets and replicated volumes without a second copy, and continue after the"
+          + " timeout. A removal that would break the quorum is still refused.")
   private boolean force;
 
   @Option(names = "--lost",

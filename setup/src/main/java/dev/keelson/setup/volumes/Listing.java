@@ -12,6 +12,8 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.NodeCopy;
+import dev.keelson.orchestrator.volume.data.Replicas;
+import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.setup.status.TextTable;
 import java.util.ArrayList;
@@ -28,7 +30,10 @@ record Listing(List<Row> volumes, List<SetAside> setAside, List<OtherCopy> other
     List<String> silentNodes) {
   /** Unknown texts are empty, and an unknown use is -1. */
   record Row(String claim, String volume, String node, long sizeBytes, long usedBytes, String lastBackup,
-      String state) {}
+      String state, List<Copy> copies) {}
+
+  /** A copy of a replicated volume. */
+  record Copy(String node, String state, String problem) {}
 
   record SetAside(String node, String path) {}
 
@@ -44,14 +49,16 @@ record Listing(List<Row> volumes, List<SetAside> setAside, List<OtherCopy> other
     var rows = new HashMap<String, Row>();
     for (var record : catalog) {
       record.copies().stream().findFirst().ifPresent(last -> rows.put(record.volume(), new Row(
-          ClaimBackups.keyOf(record).toString(), record.volume(), "", last.bytes(), -1, last.time(), "Deleted")));
+          ClaimBackups.keyOf(record).toString(), record.volume(), "", last.bytes(), -1, last.time(), "Deleted",
+          List.of())));
     }
     for (var volume : volumes) {
       var name = volume.name();
       PersistentVolumes.localNode(volume).ifPresent(node -> rows.put(name, new Row(
           PersistentVolumes.claim(volume).toString(), name,
           node, PersistentVolumes.capacity(volume).value(), inventories.usedBytes(node, name).orElse(-1L),
-          Optional.ofNullable(rows.get(name)).map(Row::lastBackup).orElse(""), state(volume, node, inventories))));
+          Optional.ofNullable(rows.get(name)).map(Row::lastBackup).orElse(""), state(volume, node, inventories),
+          copies(volume, inventories))));
     }
     return new Listing(
         rows.values().stream().sorted(Comparator.comparing(Row::claim).thenComparing(Row::volume)).toList(),
@@ -65,7 +72,8 @@ record Listing(List<Row> volumes, List<SetAside> setAside, List<OtherCopy> other
 
   private static Stream<OtherCopy> other(PlacedCopy placed, Optional<Row> row) {
     var copy = placed.copy();
-    if (copy.role() == NodeCopy.Role.LIVE && row.filter(own -> own.node().equals(placed.node())).isPresent()) {
+    if (copy.role() == NodeCopy.Role.LIVE && row.filter(own -> own.node().equals(placed.node())
+        || own.copies().stream().anyMatch(each -> each.node().equals(placed.node()))).isPresent()) {
       return Stream.of();
     }
     return Stream.of(new OtherCopy(row.map(Row::claim).orElse(""), copy.volume(), placed.node(), copy.path(),
@@ -77,12 +85,25 @@ record Listing(List<Row> volumes, List<SetAside> setAside, List<OtherCopy> other
         }));
   }
 
+  private static List<Copy> copies(PersistentVolume volume, NodeInventories inventories) {
+    var replicas = Replicas.of(volume).orElse(Replicas.NONE);
+    return Stream.concat(
+        replicas.copies().stream().map(copy -> new Copy(copy.node(), replicas.state(copy),
+            inventories.down().contains(copy.node()) ? "the node is not Ready" : copy.status().problem())),
+        replicas.retired().stream().map(copy -> new Copy(copy.node(), "Retired", ""))).toList();
+  }
+
   private static String state(PersistentVolume volume, String node, NodeInventories inventories) {
     var transfer = Transfer.running(volume);
     if (transfer.isPresent()) {
       return transfer.get().isMove() ? "Moving" : "Restoring";
     }
-    if (inventories.usedBytes(node, volume.name()).isEmpty()) {
+    var holders = PersistentVolumes.localNodes(volume);
+    long working = holders.stream().filter(each -> inventories.usedBytes(each, volume.name()).isPresent()).count();
+    if (ReplicatedStorage.isReplicated(volume) && working == 1 && volume.status().phaseText().equals("Bound")) {
+      return "Degraded";
+    }
+    if (working == 0) {
       return inventories.isUnresponsive(node) ? "Unreachable" : "Missing";
     }
     return volume.status().phaseText().equals("Released") ? "Released" : "Ready";
@@ -94,6 +115,10 @@ record Listing(List<Row> volumes, List<SetAside> setAside, List<OtherCopy> other
         : table(List.of("CLAIM", "NODE", "SIZE", "USED", "LAST-BACKUP", "STATE"), volumes.stream().map(row -> List.of(
             row.claim(), row.node(), size(row.sizeBytes()), size(row.usedBytes()),
             row.lastBackup().isEmpty() ? "none" : row.lastBackup(), row.state()))));
+    if (volumes.stream().anyMatch(row -> !row.copies().isEmpty())) {
+      parts.add("Replicated copies:\n" + table(List.of("CLAIM", "NODE", "STATE", "PROBLEM"), volumes.stream().flatMap(
+          row -> row.copies().stream().map(copy -> List.of(row.claim(), copy.node(), copy.state(), copy.problem())))));
+    }
     if (!otherCopies.isEmpty()) {
       parts.add("Other copies:\n" + table(List.of("CLAIM", "NODE", "USED", "STATE", "PATH"), otherCopies.stream()
           .map(copy -> List.of(copy.claim(), copy.node(), size(copy.usedBytes()), copy.state(), copy.path()))));

@@ -3,6 +3,8 @@ package dev.keelson.setup.volumes;
 import static java.util.Objects.requireNonNull;
 
 import dev.keelson.base.UserError;
+import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.https.LearnedServers;
 import dev.keelson.orchestrator.client.https.ServerRing;
@@ -10,15 +12,19 @@ import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.restore.volume.BackupSelector;
 import dev.keelson.orchestrator.operations.restore.volume.ClaimBackups;
 import dev.keelson.orchestrator.operations.volume.Catalog;
+import dev.keelson.orchestrator.operations.volume.ReplicaMover;
+import dev.keelson.orchestrator.operations.volume.ReplicatedClaim;
 import dev.keelson.orchestrator.operations.volume.Transfers;
 import dev.keelson.orchestrator.operations.volume.VolumeMover;
 import dev.keelson.orchestrator.value.Names;
 import dev.keelson.orchestrator.value.RecordJson;
+import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.serving.log.Logs;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Target;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -39,13 +45,14 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     subcommands = RestoreVolumeCommand.class,
     description = {
-        "Lists, moves and restores local volumes.",
+        "Lists, moves and restores local and replicated volumes.",
         "Without a subcommand, it lists their claims with node, size, use and last backup, and all other copies of"
             + " their data."
     },
     footer = {"", "Example: sudo keelson volumes move shop/data-db-0 worker-2"})
 public abstract class VolumesCommand implements Callable<Integer> {
   static final String CLAIM_HELP = "The claim, as NAMESPACE/NAME, or NAME in the namespace default.";
+  private static final Duration PROMOTION_TIMEOUT = Duration.ofMinutes(2);
 
   @Spec
   private @Nullable CommandSpec spec;
@@ -104,12 +111,53 @@ public abstract class VolumesCommand implements Callable<Integer> {
   @Command(name = "move", mixinStandardHelpOptions = true, description = {
       "Moves a claim's data to another node.",
       "Copies while the pods run, stops them for the last pass, and starts them there. Their other local claims move"
-          + " too. If the command is interrupted, the move continues; run it again to follow it."})
+          + " too. Of a replicated claim, it moves one copy, and stops no pod. If the command is interrupted, the move"
+          + " continues; run it again to follow it."})
   void move(@Parameters(paramLabel = "CLAIM", description = CLAIM_HELP) String claim,
-      @Parameters(paramLabel = "NODE", description = "The node that gets the data.") String node)
+      @Parameters(paramLabel = "NODE", description = "The node that gets the data.") String node,
+      @Option(names = "--from", paramLabel = "NODE", description = "The node that gives up its copy of a replicated"
+          + " claim (default: the one that is not the primary).") @Nullable String from,
+      @Option(names = "--replicate",
+          description = "Convert the local claims to replicated ones, with a second copy on another node.")
+      boolean replicates) throws IOException, InterruptedException {
+    var key = claim(claim, "default");
+    var target = node(node);
+    run(client -> {
+      var replicated = new ReplicatedClaim(client, key);
+      if (replicated.exists() && Transfer.running(replicated.volume()).isEmpty()) {
+        var mover = new ReplicaMover(client, key, this::print);
+        if (!replicates) {
+          mover.start(from == null ? "" : node(from), target);
+        }
+        var _ = mover.follow(Wait.forever());
+        print(key + " has current copies on " + String.join(" and ", replicated.replicas().nodesForPods()));
+      } else if (from != null) {
+        throw new UserError("--from is only for replicated claims, and " + key + " is none");
+      } else if (replicates) {
+        new VolumeMover(client, this::print).replicate(key, target);
+      } else {
+        new VolumeMover(client, this::print).move(key, target);
+      }
+    });
+  }
+
+  @Command(name = "promote", mixinStandardHelpOptions = true, description = {
+      "Continues with an outdated copy of a replicated claim, when the current one is gone.",
+      "Without --lose-writes, it only tells what would be lost."})
+  void promote(@Parameters(paramLabel = "CLAIM", description = CLAIM_HELP) String claim,
+      @Parameters(paramLabel = "NODE", description = "The node with the outdated copy.") String node,
+      @Option(names = "--lose-writes", description = "Give up the writes that this copy lacks.") boolean isConfirmed)
       throws IOException, InterruptedException {
     var key = claim(claim, "default");
-    run(client -> new VolumeMover(client, this::print).move(key, node(node)));
+    run(client -> {
+      var replicated = new ReplicatedClaim(client, key);
+      print("Gave up " + replicated.promote(node(node), isConfirmed, SystemTime.CLOCK.instant()));
+      if (!replicated.follow(now -> !now.roles().forced(), Wait.atMost(PROMOTION_TIMEOUT), this::print)) {
+        throw new UserError("node " + node + " has not taken the volume yet; it does when it runs and its copy is"
+            + " complete, which \"keelson volumes\" shows");
+      }
+      print("Node " + node + " is the primary of " + key);
+    });
   }
 
   @Command(name = "cancel", mixinStandardHelpOptions = true,
