@@ -3,6 +3,7 @@ import {core} from '../../api/paths';
 import {objectLink} from '../../app/links';
 import {Age} from '../../ui/Age';
 import {Badge, Card} from '../../ui/layout';
+import {Copies} from './Copies';
 import {useLocalClaims, type LocalClaim, type Transfer} from './volumes';
 
 const CLAIMS = core('persistentvolumeclaims');
@@ -19,7 +20,7 @@ export function VolumesCard({namespace}: {namespace: string}): JSX.Element | nul
 }
 
 function ClaimRow({claim, qualified}: {claim: LocalClaim; qualified: boolean}): JSX.Element {
-  const {namespace, name, size, node, lastBackup, transfer} = claim;
+  const {namespace, name, size, node, lastBackup, transfer, copies} = claim;
   return <li>
     <span>
       <a href={objectLink(CLAIMS, namespace, name)}>{qualified && `${namespace}/`}{name}</a>{' '}
@@ -27,6 +28,7 @@ function ClaimRow({claim, qualified}: {claim: LocalClaim; qualified: boolean}): 
     </span>
     {lastBackup ? <span class="muted small">backup <Age time={lastBackup} suffix=" ago" /></span>
       : <Badge tone="warn">No backup</Badge>}
+    {copies.length > 0 && <div class="muted small"><Copies copies={copies} /></div>}
     {transfer?.phase && transfer.phase !== 'DONE' && <Progress transfer={transfer} />}
   </li>;
 }
@@ -35,7 +37,7 @@ function Progress({transfer: {kind, phase, target, message}}: {transfer: Transfe
   const hasFailed = phase === 'FAILED' || phase === 'ABORTING';
   return <p class="muted small">
     <Badge tone={hasFailed ? 'bad' : 'info'}>
-      {kind === 'MOVE' ? 'Move' : 'Restore'} to {target} {hasFailed ? 'failed' : 'in progress'}
+      {kind === 'RESTORE' ? 'Restore' : 'Move'} to {target} {hasFailed ? 'failed' : 'in progress'}
     </Badge> {message}
   </p>;
 }

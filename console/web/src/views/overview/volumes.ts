@@ -5,6 +5,7 @@ import {useLoad, type Loaded} from '../../api/load';
 import {apiPath, core, withQuery} from '../../api/paths';
 import type {KubeObject} from '../../api/types';
 import type {PersistentVolume} from '../object/fields';
+import {copiesOf, type Copy} from './replicas';
 
 const VOLUMES = core('persistentvolumes');
 const CONFIG_MAPS = core('configmaps');
@@ -25,7 +26,7 @@ interface ConfigMap extends KubeObject {
 
 /** The running or last move or restore of a volume. */
 export interface Transfer {
-  kind: 'MOVE' | 'RESTORE';
+  kind: 'MOVE' | 'RESTORE' | 'REPLICATE';
   phase: string;
   source?: string;
   target?: string;
@@ -40,6 +41,7 @@ export interface LocalClaim {
   size?: string;
   node?: string;
   transfer?: Transfer;
+  copies: Copy[];
 }
 
 /** Those without a backup come first, and then the oldest. Empty if the user may not read the catalog. */
@@ -59,15 +61,16 @@ export function useBackups(volume: string): Loaded<Backup[] | undefined> {
     path ? 15_000 : undefined);
 }
 
-/** Whether an agent has provisioned it. Only such volumes are backed up and moved. */
+/** Whether it is a local or replicated volume. Only such volumes are backed up and moved. */
 export function isLocal({metadata}: PersistentVolume): boolean {
-  return metadata.annotations?.['pv.kubernetes.io/provisioned-by'] === 'local.keelson.dev';
+  const provisioner = metadata.annotations?.['pv.kubernetes.io/provisioned-by'] ?? '';
+  return ['local.keelson.dev', 'replicated.keelson.dev'].includes(provisioner);
 }
 
 export function transferOf({metadata}: PersistentVolume): Transfer | undefined {
   try {
     const transfer = JSON.parse(metadata.annotations?.['keelson.dev/transfer'] ?? '{}') as Transfer;
-    return ['MOVE', 'RESTORE'].includes(transfer.kind) ? transfer : undefined;
+    return ['MOVE', 'RESTORE', 'REPLICATE'].includes(transfer.kind) ? transfer : undefined;
   } catch {
     // The server ignores a malformed annotation too.
     return undefined;
@@ -90,7 +93,7 @@ async function localClaims(signal: AbortSignal): Promise<LocalClaim[]> {
     const {metadata, spec, status} = volume;
     return status?.phase === 'Bound' && spec?.claimRef ? [{
       ...spec.claimRef, lastBackup: times.get(entryName(metadata.name)) ?? '', size: spec.capacity?.['storage'],
-      node: nodeOf(volume), transfer: transferOf(volume),
+      node: nodeOf(volume), transfer: transferOf(volume), copies: copiesOf(volume),
     }] : [];
   }).sort((a, b) => a.lastBackup.localeCompare(b.lastBackup) || a.name.localeCompare(b.name));
 }

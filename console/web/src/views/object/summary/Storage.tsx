@@ -4,6 +4,8 @@ import type {Metadata} from '../../../api/types';
 import {Age} from '../../../ui/Age';
 import {Badge, Card, Facts} from '../../../ui/layout';
 import {Async, Notice} from '../../../ui/states';
+import {Copies} from '../../overview/Copies';
+import {copiesOf} from '../../overview/replicas';
 import {isLocal, nodeOf, transferOf, useBackups, type Transfer} from '../../overview/volumes';
 import type {Claim, PersistentVolume} from '../fields';
 import type {ObjectTabProps} from '../props';
@@ -63,6 +65,7 @@ function Storage({volume, claim, storageClass, facts}: Props): JSX.Element {
   const {persistentVolumeReclaimPolicy: policy = '', nodeAffinity, local, hostPath, nfs, csi} = volume?.spec ?? {};
   const node = volume && nodeOf(volume);
   const transfer = volume && transferOf(volume);
+  const copies = volume ? copiesOf(volume) : [];
   return <>
     {transfer && <TransferNotice {...transfer} />}
     <Card title="Storage">
@@ -72,7 +75,8 @@ function Storage({volume, claim, storageClass, facts}: Props): JSX.Element {
         ['Reclaim policy', RECLAIMING[policy]],
         ['Node', node ? <Link kind="Node" name={node} /> : nodeAffinity?.required?.nodeSelectorTerms
           ?.filter(term => term.matchExpressions).map(term => selected('nodes', term)).join(', or ')],
-        ['Path', (local ?? hostPath)?.path],
+        ['Copies', copies.length > 0 && <Copies copies={copies} />],
+        ['Path', copies.length === 0 && (local ?? hostPath)?.path],
         ['NFS export', nfs && `${nfs.server}:${nfs.path}`],
         ['CSI driver', csi?.driver],
         ['Volume handle', csi?.volumeHandle],
@@ -84,7 +88,7 @@ function Storage({volume, claim, storageClass, facts}: Props): JSX.Element {
 }
 
 function TransferNotice({kind, phase, source, target, message}: Transfer): JSX.Element | null {
-  const what = kind === 'MOVE' ? `move from ${source} to ${target}` : `restore on ${target}`;
+  const what = kind === 'RESTORE' ? `restore on ${target}` : `move from ${source} to ${target}`;
   if (phase === 'FAILED') {
     return <Notice tone="warn" title={`The last ${what} was undone`}>{message}</Notice>;
   }

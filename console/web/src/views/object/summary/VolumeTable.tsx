@@ -40,7 +40,7 @@ function VolumeTable({title, includes, node}: Props): JSX.Element | null {
       && claims?.find(each => each.name === claimRef?.name && each.namespace === claimRef.namespace);
     return [
       <Link kind="PersistentVolume" name={name} />,
-      transfer ? <Badge tone="info">{transfer.kind === 'MOVE' ? `Moving to ${transfer.target}` : 'Restoring'}</Badge>
+      transfer ? <Badge tone="info">{transfer.kind !== 'RESTORE' ? `Moving to ${transfer.target}` : 'Restoring'}</Badge>
         : <Badge tone={toneOfState(phase)}>{phase}</Badge>,
       claimLink(volume),
       holder && holder !== node && <Link kind="Node" name={holder} />,
