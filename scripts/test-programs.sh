@@ -46,7 +46,7 @@ need_programs() {
       need_arm64_tools
       need_as_root qemu-system-aarch64:qemu-system-arm depmod:kmod xz:xz-utils
       need_as_root /lib/systemd/systemd:systemd qemu-system-x86_64:qemu-system-x86 mmdebstrap:mmdebstrap \
-        ssh:openssh-client dnsmasq:dnsmasq-base "${debian_keyring:?}"
+        /usr/lib/postgresql:postgresql ssh:openssh-client dnsmasq:dnsmasq-base "${debian_keyring:?}"
       ;;
   esac
 }

@@ -7,6 +7,7 @@ import dev.keelson.acceptance.cluster.Program;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One Debian 13 guest, m1, as a node. Docker, ufw, dnsmasq and systemd-resolved are installed and switched off.
@@ -29,6 +30,7 @@ final class GuestNode implements AutoCloseable {
 
   private final Site site = newSite();
   private final List<Process> outsiders = new ArrayList<>();
+  private Optional<OutsideServer> server = Optional.empty();
 
   /** Tests that use it share the build of one disk. */
   static Site newSite() {
@@ -71,11 +73,9 @@ final class GuestNode implements AutoCloseable {
 
   /** Starts a server outside, and makes the guest its only node. */
   void join() {
-    startOutside("server", "env", JAVA_HOME, Program.keelson().toString(), "server", "--advertise-address=10.0.0.254",
-        "--data-dir=" + site.share().resolveSibling("server"), "--write-kubeconfig=" + site.share() + "/admin.conf");
-    kubectl().until("ok", "kubectl get --raw /readyz");
-    var line = kubectl().succeeds("%s '%s' token".formatted(JAVA_HOME, Program.keelson())).strip();
-    shell().succeeds("keelson join %s --timeout=25m --registry-mirror=http://%s".formatted(line, REGISTRY));
+    var started = new OutsideServer(site, "");
+    server = Optional.of(started);
+    started.join(1, "--registry-mirror=http://" + REGISTRY);
   }
 
   Site site() {
@@ -89,13 +89,12 @@ final class GuestNode implements AutoCloseable {
 
   /** Outside the guest, with kubectl as administrator, and with {@code ./dev node N} leading into the guest. */
   Shell kubectl() {
-    return site.outside().after("cd '%s'; export KUBECONFIG=$PWD/admin.conf KEELSON_NETWORK=10.0"
-        .formatted(site.share()));
+    return OutsideServer.kubectl(site);
   }
 
   /** Runs {@code keelson} outside the guest, as administrator. Its server's data is in {@code ../server}. */
   String keelson(String arguments) {
-    return kubectl().succeeds("%s '%s' %s --kubeconfig=admin.conf".formatted(JAVA_HOME, Program.keelson(), arguments));
+    return kubectl().succeeds(OutsideServer.keelson(arguments));
   }
 
   /** The pod tests of {@code PodsIT}. Their commands go on after one that fails. */
@@ -127,6 +126,7 @@ final class GuestNode implements AutoCloseable {
 
   @Override
   public void close() {
+    server.ifPresent(OutsideServer::close);
     outsiders.forEach(process -> process.destroyForcibly().onExit().join());
     site.close();
   }

@@ -24,7 +24,6 @@ final class Postgres implements AutoCloseable {
   static final Path VERSIONS = Path.of("/usr/lib/postgresql");
   static final String CLAIM = "data-postgres-0";
 
-  private static final String PSQL = "psql -XqAt 'host=10.0.0.1 port=30432 user=postgres connect_timeout=2'";
 
   private static final String START = """
       #!/bin/sh -e
@@ -33,6 +32,7 @@ final class Postgres implements AutoCloseable {
       exec postgres -h 0.0.0.0 -k /tmp -c jit=off -c shared_buffers=1MB
       """;
 
+  @SuppressWarnings("InlineFormatString") // too long for that
   private static final String CREATE = """
       kubectl create service nodeport postgres --tcp=5432 --node-port=30432
       kubectl create -f - <<END
@@ -48,7 +48,7 @@ final class Postgres implements AutoCloseable {
             containers: [{name: postgres, image: "postgres:debian", volumeMounts: [{name: data, mountPath: /data}]}]
         volumeClaimTemplates:
           - metadata: {name: data}
-            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+            spec: {storageClassName: %s, accessModes: [ReadWriteOnce], resources: {requests: {storage: %s}}}
       END
       """;
 
@@ -56,26 +56,44 @@ final class Postgres implements AutoCloseable {
    * Keys are random, so that a later commit cannot stand in for a lost one. The checkpoints make a copy unusable that
    * is not of one moment.
    */
+  @SuppressWarnings("InlineFormatString") // too long for that
   private static final String WRITE = """
       while [ -e "$0" ]; do
-        timeout 3 %s <<<'checkpoint; insert into commits default values returning id \\watch 0.02'
+        timeout %d %s <<<'checkpoint; insert into commits default values returning id \\watch 0.02'
         sleep 0.2
       done
-      """.formatted(PSQL);
+      """;
 
   private final Site site;
+  private final Shell kubectl;
+  private final String psql;
+  private final Duration patience;
   private final Path log;
   private final Process client;
   private int forgotten;
 
+  /**
+   * @param hosts the nodes whose node ports the client tries, separated by commas
+   * @param slowness how many times longer than on a real machine everything may take
+   */
+  record Settings(String storageClass, String size, String hosts, int slowness) {}
+
   Postgres(Site site) {
+    this(site, site.machine(1), new Settings("local", "1Gi", "10.0.0.1", 1));
+  }
+
+  Postgres(Site site, Shell kubectl, Settings settings) {
     this.site = site;
-    site.machine(1).succeeds(CREATE);
-    site.machine(1).untilContains("ready to accept connections", "kubectl logs postgres-0");
+    this.kubectl = kubectl;
+    this.psql = "psql -XqAt 'host=%s port=30432 user=postgres connect_timeout=%d'"
+        .formatted(settings.hosts, 1 + settings.slowness);
+    this.patience = Duration.ofMinutes(3).multipliedBy(settings.slowness);
+    kubectl.succeeds(CREATE.formatted(settings.storageClass, settings.size));
+    kubectl.untilContains("ready to accept connections", "kubectl describe pod,pvc >&2; kubectl logs postgres-0");
     site.outside().until("", query("create extension if not exists amcheck;"
         + " create table if not exists commits (id uuid primary key default gen_random_uuid())"));
     log = site.share().resolve("commits");
-    client = site.outside().start(log, "bash", "-c", WRITE, log.toString());
+    client = site.outside().start(log, "bash", "-c", WRITE.formatted(3 * settings.slowness, psql), log.toString());
   }
 
   static void writeImage(Path archive) throws IOException {
@@ -103,8 +121,8 @@ final class Postgres implements AutoCloseable {
   /** Waits for a further commit, and returns the keys of all that were acknowledged. */
   List<String> awaitCommit() throws IOException {
     int before = acknowledged().size();
-    Await.until("PostgreSQL commits", Duration.ofMinutes(3),
-        () -> site.machine(1).run("kubectl describe pod postgres-0; kubectl logs --tail=30 postgres-0").toString(),
+    Await.until("PostgreSQL commits", patience,
+        () -> kubectl.run("kubectl describe pod postgres-0; kubectl logs --tail=30 postgres-0").toString(),
         () -> acknowledged().size() > before + 1);
     return acknowledged();
   }
@@ -122,12 +140,12 @@ final class Postgres implements AutoCloseable {
     assertEquals(Set.of(), lost, "acknowledged commits that are lost");
   }
 
-  private List<String> acknowledged() throws IOException {
+  List<String> acknowledged() throws IOException {
     return Files.readAllLines(log).stream().filter(line -> line.matches("[-0-9a-f]{36}")).skip(forgotten).toList();
   }
 
-  private static String query(String sql) {
-    return "timeout 60 " + PSQL + " -c \"" + sql + "\"";
+  private String query(String sql) {
+    return "timeout 60 " + psql + " -c \"" + sql + "\"";
   }
 
   @Override

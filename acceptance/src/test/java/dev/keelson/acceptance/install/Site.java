@@ -160,6 +160,17 @@ final class Site implements AutoCloseable {
     control("cut " + number);
   }
 
+  /** Stops or resumes all processes of a machine. A guest's kernel stops too. */
+  void setPaused(int number, boolean isPaused) {
+    control((isPaused ? "freeze " : "thaw ") + number + " processes");
+  }
+
+  /** Runs a script of acceptance/scripts/machines on this site's directory, and returns its output. */
+  String runScript(String name) {
+    return new Shell("this machine", List.of(), environment, patience)
+        .succeeds("'%s' '%s'".formatted(SCRIPTS.resolve(name), directory));
+  }
+
   /** Gives a machine that is off the disk of another that is off, as from a template of a virtual machine. */
   void copyDisk(int from, int to) {
     LOCAL.succeeds("cd '%s' && rm -rf m%3$d && cp -a --reflink=auto m%d m%d".formatted(directory, from, to));

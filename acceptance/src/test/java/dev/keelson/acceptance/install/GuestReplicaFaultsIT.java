@@ -1,0 +1,151 @@
+package dev.keelson.acceptance.install;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.keelson.orchestrator.volume.data.Replicas;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * PostgreSQL on a replicated volume loses no acknowledged commit while machines are killed, cut off and paused.
+ * {@code -Dseed=N} chooses the order of the faults, and those during a resynchronisation.
+ */
+@Tag("machines")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class GuestReplicaFaultsIT {
+  private static final String CLAIM = Postgres.CLAIM;
+
+  private final Random random = new Random(Long.getLong("seed", 1));
+  private ReplicaCluster cluster;
+  private Postgres postgres;
+
+  private enum Fault { KILL, CUT_OFF, PAUSE }
+
+  private record Episode(Fault fault, boolean hitsPrimary) {}
+
+  @BeforeAll
+  void start() throws IOException {
+    Site.assumePossible();
+    cluster = new ReplicaCluster();
+    cluster.start(List.of(1, 2), "");
+    postgres = new Postgres(cluster.site, cluster.kubectl,
+        new Postgres.Settings("replicated", "256Mi", "10.0.0.1,10.0.0.2", 4));
+  }
+
+  @AfterAll
+  void stop() {
+    Optional.ofNullable(postgres).ifPresent(Postgres::close);
+    Optional.ofNullable(cluster).ifPresent(ReplicaCluster::close);
+  }
+
+  @TestFactory
+  @Order(1)
+  Stream<DynamicTest> the_database_goes_on_without_a_machine() {
+    var episodes = new ArrayList<Episode>();
+    for (var fault : Fault.values()) {
+      episodes.addAll(List.of(new Episode(fault, true), new Episode(fault, false)));
+    }
+    Collections.shuffle(episodes, random);
+    return episodes.stream().map(episode -> DynamicTest.dynamicTest(episode.toString(), () -> play(episode)));
+  }
+
+  private void play(Episode episode) throws IOException {
+    postgres.awaitCommit();
+    int primary = cluster.primary(CLAIM);
+    int victim = episode.hitsPrimary ? primary : cluster.secondary(CLAIM);
+    strike(episode.fault, victim);
+    awaitAlone(3 - victim);
+    postgres.assertHas(postgres.awaitCommit());
+    heal(episode.fault, victim);
+    cluster.await(CLAIM, "two current copies", Replicas::isRedundant);
+    if (episode.hitsPrimary && episode.fault == Fault.KILL) {
+      cluster.assertEqualCopies(CLAIM);
+    }
+  }
+
+  @Test
+  @Order(2)
+  void a_fault_during_a_resynchronisation_loses_nothing() throws IOException {
+    for (boolean hitsSource : List.of(false, true)) {
+      int source = cluster.primary(CLAIM);
+      strike(Fault.CUT_OFF, 3 - source);
+      awaitAlone(source);
+      cluster.site.machine(source).succeeds("dd if=/dev/urandom of=%s/%s/mnt/ballast bs=1M count=80 conv=fsync,notrunc"
+          .formatted(VolumeCluster.VOLUMES, cluster.volume(CLAIM)));
+      heal(Fault.CUT_OFF, 3 - source);
+      cluster.site.machine(source).untilContains("SyncSource", "cat /proc/drbd");
+      var fault = Fault.values()[random.nextInt(Fault.values().length)];
+      int victim = hitsSource ? source : 3 - source;
+      strike(fault, victim);
+      cluster.site.machine(3 - victim).untilContains("DUnknown", "cat /proc/drbd");
+      if (hitsSource) {
+        cluster.kubectl.untilContains("Pending", "kubectl get pod postgres-0");
+        cluster.kubectl.refuses("is incomplete",
+            OutsideServer.keelson("volumes promote --lose-writes " + CLAIM + " m" + (3 - source)));
+      } else {
+        postgres.awaitCommit();
+      }
+      assertEquals(List.of("m" + source), cluster.replicas(CLAIM).nodesForPods(), fault::toString);
+      heal(fault, victim);
+      cluster.await(CLAIM, "two current copies", Replicas::isRedundant);
+      postgres.assertHas(postgres.awaitCommit());
+    }
+  }
+
+  @Test
+  @Order(3)
+  void the_primary_goes_on_alone_only_when_the_store_responds() throws IOException {
+    int primary = cluster.primary(CLAIM);
+    cluster.server().signal("STOP");
+    try {
+      postgres.awaitCommit();
+      strike(Fault.CUT_OFF, 3 - primary);
+      cluster.site.machine(primary).untilContains("DUnknown C s", "cat /proc/drbd");
+      // The agent fences the pod only long after it has first tried the store.
+      cluster.site.machine(primary).until("", "! pgrep -r RS postgres");
+      cluster.site.machine(primary).succeeds("grep 'DUnknown C s' /proc/drbd");
+    } finally {
+      cluster.server().signal("CONT");
+    }
+    awaitAlone(primary);
+    postgres.assertHas(postgres.awaitCommit());
+    heal(Fault.CUT_OFF, 3 - primary);
+    cluster.assertEqualCopies(CLAIM);
+  }
+
+  private void awaitAlone(int guest) {
+    cluster.await(CLAIM, "only m" + guest + " is current", now -> now.nodesForPods().equals(List.of("m" + guest)));
+  }
+
+  private void strike(Fault fault, int guest) {
+    switch (fault) {
+      case KILL -> cluster.site.cutPower(guest);
+      case CUT_OFF -> cluster.setCutOff(guest, true);
+      case PAUSE -> cluster.site.setPaused(guest, true);
+    }
+  }
+
+  private void heal(Fault fault, int guest) {
+    switch (fault) {
+      case KILL -> cluster.site.boot(guest);
+      case CUT_OFF -> cluster.setCutOff(guest, false);
+      case PAUSE -> cluster.site.setPaused(guest, false);
+    }
+  }
+}
