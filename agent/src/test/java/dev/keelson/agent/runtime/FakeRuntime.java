@@ -225,6 +225,12 @@ final class FakeRuntime implements AutoCloseable {
             each.getId(), each.toBuilder().setState(ContainerState.CONTAINER_UNKNOWN).build()));
   }
 
+  /** As after a power cut just after their start. */
+  synchronized void forgetStarts() {
+    containers.replaceAll((_, each) -> each.toBuilder().setState(ContainerState.CONTAINER_CREATED).build());
+    killPauseContainers();
+  }
+
   /** The other containers keep running. */
   synchronized void killPauseContainers() {
     sandboxes.replaceAll((_, each) -> each.toBuilder().setState(PodSandboxState.SANDBOX_NOTREADY).build());
@@ -241,9 +247,10 @@ final class FakeRuntime implements AutoCloseable {
     containers.replaceAll((_, each) -> each.toBuilder().clearAnnotations().build());
   }
 
+  /** As in containerd, a container that was not started stays as it is. */
   private void exit(String id) {
-    containers.computeIfPresent(
-        id, (_, each) -> each.toBuilder().setState(ContainerState.CONTAINER_EXITED).build());
+    containers.computeIfPresent(id, (_, each) -> each.getState() == ContainerState.CONTAINER_CREATED ? each
+        : each.toBuilder().setState(ContainerState.CONTAINER_EXITED).build());
   }
 
   private synchronized <T> void answer(StreamObserver<T> caller, Supplier<T> work) {

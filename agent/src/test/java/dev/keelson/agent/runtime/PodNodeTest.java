@@ -814,6 +814,21 @@ final class PodNodeTest {
     }
   }
 
+  @Test
+  void containers_whose_start_the_runtime_lost_in_a_power_cut_run_again() throws Exception {
+    var statuses = new LinkedBlockingQueue<ObjectNode>();
+    try (var runtime = new FakeRuntime(directory.resolve("cri.sock"), 1, 0);
+        var cri = Cri.open(directory.resolve("cri.sock"))) {
+      var pod = runWithoutAgent(cri);
+      var former = runtime.running();
+      runtime.forgetStarts();
+      try (var node = node(cri, (_, report) -> statuses.add(report.status().tree()))) {
+        node.podChanged(Optional.empty(), Optional.of(Pod.of(pod)));
+        assertRunsWithNewAddress(pod, former, statuses);
+      }
+    }
+  }
+
   private static void assertRunsWithNewAddress(ObjectNode pod, List<String> former, BlockingQueue<ObjectNode> statuses)
       throws InterruptedException {
     var status = until(statuses, each -> isOfAnother(each, former));

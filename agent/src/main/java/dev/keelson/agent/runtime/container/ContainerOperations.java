@@ -316,7 +316,7 @@ public final class ContainerOperations {
     retries.untilSuccess("kill container " + id, () -> podDependencies.cri().containers().stop(id, Duration.ZERO));
   }
 
-  /** Returns how the container exited; empty while it runs. */
+  /** Returns how a container exited that was started; empty while it runs. */
   public Optional<ContainerExit> exitStatus(Pod pod, Container container, String id) throws CriFailure {
     ContainerStatus status;
     try {
@@ -336,6 +336,8 @@ public final class ContainerOperations {
         podDependencies.cri().containers().stop(id, Duration.ZERO);
         yield Optional.empty();
       }
+      // It was started, but the runtime's record of that did not survive a power cut.
+      case CONTAINER_CREATED -> Optional.of(UNKNOWN);
       default -> Optional.empty();
     };
   }
