@@ -63,7 +63,7 @@ public final class FakeLinux implements Linux {
   @Override
   public void setShared(Path target, boolean shared) {
     mounts.replaceAll(mount -> mount.target().equals(target)
-        ? new Mount(mount.root(), target, mount.type(), mount.options(), shared) : mount);
+        ? new Mount(mount.root(), target, mount.type(), mount.options(), shared, mount.device()) : mount);
   }
 
   private void mount(Mount mount, String how) throws IOException {

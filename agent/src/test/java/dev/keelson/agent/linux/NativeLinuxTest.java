@@ -38,7 +38,7 @@ final class NativeLinuxTest {
   @Test
   void the_table_of_mounts_is_read() throws IOException {
     assertTrue(linux.mounts().stream().anyMatch(mount -> mount.target().equals(Path.of("/proc"))));
-    assertEquals(Optional.of(new Mount(Path.of("/a"), Path.of("/with blank"), "ext4", "rw", true)),
+    assertEquals(Optional.of(new Mount(Path.of("/a"), Path.of("/with blank"), "ext4", "rw", true, "98:0")),
         Mount.parse("36 35 98:0 /a /with\\040blank rw,noatime shared:1 master:1 - ext4 /dev/root rw"));
     assertEquals(Optional.empty(), Mount.parse("something else"));
   }

@@ -21,11 +21,13 @@ import java.util.regex.Pattern;
  * @param type the file system type, such as {@code tmpfs}
  * @param options the comma-separated options of the file system
  * @param shared whether mounts and unmounts below it propagate to its peers
+ * @param device the numbers of the file system's device, such as {@code 8:1}
  */
-public record Mount(Path root, Path target, String type, String options, boolean shared) {
+public record Mount(Path root, Path target, String type, String options, boolean shared, String device) {
   /** The indexes of the fields in a line of {@code mountinfo} (proc_pid_mountinfo(5)). */
-  private static final int ROOT = 3;
+  private static final int DEVICE = 2;
 
+  private static final int ROOT = 3;
   private static final int TARGET = 4;
   private static final int OPTIONAL = 6;
 
@@ -40,7 +42,7 @@ public record Mount(Path root, Path target, String type, String options, boolean
   private static final Pattern REMOTE = Pattern.compile("nfs4?|cifs|smb3|ceph|lustre|9p|fuse.*");
 
   public Mount(Path root, Path target, String type, String options) {
-    this(root, target, type, options, false);
+    this(root, target, type, options, false, "0:0");
   }
 
   /** Whether a server or a process provides the files. If that does not respond, any access may block for ever. */
@@ -82,7 +84,7 @@ public record Mount(Path root, Path target, String type, String options, boolean
     int separator = words.indexOf("-");
     return separator < OPTIONAL || separator + 1 >= words.size() ? Optional.empty() : Optional.of(
         new Mount(path(words.get(ROOT)), path(words.get(TARGET)), words.get(separator + 1), words.getLast(),
-            words.get(OPTIONAL).startsWith("shared:")));
+            words.get(OPTIONAL).startsWith("shared:"), words.get(DEVICE)));
   }
 
   private static Path path(String written) {

@@ -6,10 +6,10 @@ import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.volume.files.Permissions;
 import dev.keelson.agent.volume.home.ImageFiles;
 import dev.keelson.base.file.AtomicFile;
+import dev.keelson.base.file.Mount;
 import dev.keelson.orchestrator.replication.DrbdState;
 import dev.keelson.orchestrator.value.RecordJson;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  */
 record DrbdDevice(String volume) {
   private static final Path RUN = Path.of("/run/keelson/drbd");
+  private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
   private static final Tools TOOLS = ImageFiles.TOOLS;
   private static final int MAJOR = 147;
   private static final String STATE = ".json";
@@ -39,11 +40,17 @@ record DrbdDevice(String volume) {
   static void failAllBlocked(Runnable killWriters) throws IOException, InterruptedException {
     for (var device : all()) {
       var config = device.config();
-      if (config.isPresent() && status(config.get()).state().isFrozen()) {
-        device.failWrites(config.get());
-        killWriters.run();
-        resume(config.get());
+      if (config.isPresent()) {
+        device.failBlocked(config.get(), killWriters);
       }
+    }
+  }
+
+  private void failBlocked(DrbdConfig config, Runnable killWriters) throws IOException, InterruptedException {
+    if (status(config).state().isFrozen()) {
+      failWrites(config);
+      killWriters.run();
+      resume(config);
     }
   }
 
@@ -51,7 +58,7 @@ record DrbdDevice(String volume) {
   static void removeAll() throws IOException, InterruptedException {
     for (var device : all()) {
       var config = device.config().orElseThrow();
-      failAllBlocked(() -> { });
+      device.failBlocked(config, () -> { }); // The peer may have left since the last device was removed.
       unmount(config);
       device.detach(config);
     }
@@ -78,10 +85,7 @@ record DrbdDevice(String volume) {
   }
 
   static boolean isMounted(DrbdConfig config) throws IOException {
-    var number = MAJOR + ":" + config.minor();
-    try (var lines = Files.lines(Path.of("/proc/self/mountinfo"), StandardCharsets.ISO_8859_1)) {
-      return lines.anyMatch(line -> line.split(" ", 4)[2].equals(number));
-    }
+    return Mount.readTable(MOUNTS).stream().map(Mount::device).anyMatch((MAJOR + ":" + config.minor())::equals);
   }
 
   static void unmount(DrbdConfig config) throws IOException, InterruptedException {
@@ -177,8 +181,9 @@ record DrbdDevice(String volume) {
   }
 
   void detach(DrbdConfig config) throws IOException, InterruptedException {
-    if (DrbdStatus.read().containsKey(config.minor())) {
-      if (status(config).state().isPrimary()) {
+    var status = DrbdStatus.read().get(config.minor());
+    if (status != null) {
+      if (status.state().isPrimary()) {
         TOOLS.run("drbdsetup", "secondary", Integer.toString(config.minor()));
       }
       disconnect(config);
