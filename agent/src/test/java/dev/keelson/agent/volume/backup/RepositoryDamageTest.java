@@ -70,7 +70,7 @@ final class RepositoryDamageTest {
 
   private Job job(Job.Kind kind, RepositoryOptions handling, String... snapshots) {
     return new Job("job", kind, "",
-        List.of(new JobItem(VOLUME, 0, false, VOLUME, "secret", List.of(snapshots), handling)),
+        List.of(new JobItem(VOLUME, 0, false, VOLUME, "secret", List.of(snapshots)).with(handling)),
         new Repository(node.base.toString(), "", "", Map.of(), ""), Peer.NONE);
   }
 

@@ -18,13 +18,12 @@ public record JobItem(String volume, long bytes, boolean sized, String origin, S
     handling = requireNonNullElse(handling, RepositoryOptions.NONE);
   }
 
-  public JobItem(String volume, long bytes, boolean sized, String origin, String password, List<String> snapshots,
-      RepositoryOptions handling) {
-    this(volume, bytes, sized, origin, password, snapshots, handling, false);
+  public JobItem(String volume, long bytes, boolean sized, String origin, String password, List<String> snapshots) {
+    this(volume, bytes, sized, origin, password, snapshots, RepositoryOptions.NONE, false);
   }
 
-  public JobItem(String volume, long bytes, boolean sized, String origin, String password, List<String> snapshots) {
-    this(volume, bytes, sized, origin, password, snapshots, RepositoryOptions.NONE);
+  public JobItem with(RepositoryOptions newHandling) {
+    return new JobItem(volume, bytes, sized, origin, password, snapshots, newHandling, replicated);
   }
 
   /** The name of the repository below {@link Repository#base}. */

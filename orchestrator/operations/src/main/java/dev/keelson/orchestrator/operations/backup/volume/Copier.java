@@ -170,8 +170,8 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.C
         .toList();
     var elsewhere = record.stream().flatMap(known -> known.copies().stream())
         .filter(copy -> !copy.base().equals(settings.base())).map(BackupCopy::snapshot).toList();
-    return new JobItem(name, claim.bytes(), LocalStorage.isSized(claim.volume()), name, catalog.password(name), parent,
-        new RepositoryOptions(copies.stream().map(BackupCopy::snapshot).toList(), round.attempt(),
+    return new JobItem(name, claim.bytes(), LocalStorage.isSized(claim.volume()), name, catalog.password(name), parent)
+        .with(new RepositoryOptions(copies.stream().map(BackupCopy::snapshot).toList(), round.attempt(),
             record.map(known -> known.audit(settings.base()).reread()).orElse(""), true, elsewhere, mount));
   }
 

@@ -22,7 +22,7 @@ final class Jobs {
 
   /** Returns an item for a job that uses only the volume's repository, not its data. */
   static JobItem item(RestClient client, String volume, List<String> snapshots, RepositoryOptions handling) {
-    return new JobItem(volume, 0, false, volume, new Catalog(client).password(volume), snapshots, handling);
+    return new JobItem(volume, 0, false, volume, new Catalog(client).password(volume), snapshots).with(handling);
   }
 
   /** Returns a failure's message. Throws if the thread was interrupted: a stopping server is not a failed backup. */

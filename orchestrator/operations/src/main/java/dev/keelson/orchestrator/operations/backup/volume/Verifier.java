@@ -78,8 +78,8 @@ public record Verifier(RestClient client, S3Flags s3, Duration timeout, Consumer
     var copy = record.copies().getFirst();
     var password = saved.key().map(key -> Catalog.password(key, volume))
         .orElseGet(() -> new Catalog(client).password(volume));
-    var item = new JobItem(volume, 0, false, volume, password, List.of(copy.snapshot()),
-        new RepositoryOptions(List.of(), "", RepositoryOptions.ALL_DATA, false));
+    var item = new JobItem(volume, 0, false, volume, password, List.of(copy.snapshot()))
+        .with(new RepositoryOptions(List.of(), "", RepositoryOptions.ALL_DATA, false));
     var job = Jobs.create(depth == Depth.READ ? Job.Kind.CHECK : Job.Kind.REHEARSE, List.of(item),
         s3.repository(copy.base()));
     return holders.runCheck(node, job, timeout, line -> out.accept(Pruner.claim(record) + ": " + line));
