@@ -4,21 +4,22 @@ import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.status.MemberHealth;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
  * Decides from the members' health whether the cluster can spare a machine for a restart.
  *
- * @param singleCopies the replicated claims that have only one current copy
+ * @param singleCopies lists the replicated claims that have only one current copy
  */
-record Quorum(List<MemberHealth> members, List<ObjectKey> singleCopies) {
+record Quorum(List<MemberHealth> members, Supplier<List<ObjectKey>> singleCopies) {
   Quorum(List<MemberHealth> members) {
-    this(members, List.of());
+    this(members, List::of);
   }
 
   /** Like {@link #obstacle}, for a step that has not begun. */
   Optional<String> obstacleToStart(Machine machine) {
-    return obstacle(machine).or(() -> singleCopies.stream().findFirst()
+    return obstacle(machine).or(() -> singleCopies.get().stream().findFirst()
         .map(claim -> "claim " + claim + " has only one current copy; see \"keelson volumes\""));
   }
 

@@ -95,7 +95,7 @@ final class UpgradeDriver {
   private void advance(Upgrade plan, Duration unchanged) {
     syncCatalog();
     var quorum = new Quorum(NextStep.toPoll(plan).stream().allMatch(step -> step.machine().role() == Role.NODE)
-        ? List.of() : poller.members(), poller.singleCopies());
+        ? List.of() : poller.members(), poller::singleCopies);
     var current = NextStep.afterRepairs(plan, quorum);
     var next = NextStep.advance(current, poller.poll(NextStep.toPoll(current), quorum), quorum, unchanged);
     if (!next.equals(plan) && stored.replace(plan, next)) {
