@@ -70,7 +70,7 @@ record DiskImage(Path file, Path mountPoint, Mounting mounting) {
       if (ImageFiles.loopDevice(file).isPresent()) {
         throw new IOException(file + " is still mounted elsewhere; wait for running backups, or stop what uses it");
       }
-      TOOLS.run("sh", "-c", "e2fsck -fp \"$0\" || [ $? = 1 ]", file.toString()); // 1: errors were corrected
+      ImageFiles.check(file, true);
       TOOLS.run("resize2fs", file.toString());
     } finally {
       mount();

@@ -45,6 +45,12 @@ public final class ImageFiles {
         "-Enodiscard,lazy_itable_init=1,lazy_journal_init=1", blank.toString());
   }
 
+  /** Repairs what is safe to repair in an unmounted file system. Without force, only if it has recorded an error. */
+  public static void check(Path fileSystem, boolean force) throws IOException, InterruptedException {
+    // 1: errors were corrected
+    TOOLS.run("sh", "-c", "e2fsck \"$@\" || [ $? = 1 ]", "sh", force ? "-fp" : "-p", fileSystem.toString());
+  }
+
   public static Optional<String> loopDevice(Path file) throws IOException, InterruptedException {
     return TOOLS.run("losetup", "--noheadings", "--output", "NAME", "--associated", file.toString()).lines()
         .map(String::strip).filter(line -> line.startsWith("/dev/")).findFirst();

@@ -30,11 +30,11 @@ final class ActionRunner {
   private static final Backoff PAUSES = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(10));
   /** Single failures are normal, because the peer can change the device's state at any time. */
   private static final int FAILURES_REPORTED = 3;
-  /** An older attempt says nothing about the next. */
+  /** An older attempt says nothing about the next. One that is still being repeated counts, however slow that is. */
   private static final Duration MEMORY = Duration.ofSeconds(20);
   /** These can succeed and still be due again at once, as when the peer refuses the connection. */
-  private static final Set<Action> MAY_NOT_LAST =
-      Set.of(Action.CONNECT, Action.CONNECT_AS_OUTDATED, Action.SKIP_FIRST_SYNC, Action.CUT_OFF, Action.UNMOUNT);
+  private static final Set<Action> MAY_NOT_LAST = Set.of(Action.CONNECT, Action.CONNECT_AS_OUTDATED,
+      Action.SKIP_FIRST_SYNC, Action.CUT_OFF, Action.TURN_AWAY, Action.UNMOUNT);
 
   private final ReplicaActions actions;
   private final Worker worker;
@@ -63,7 +63,8 @@ final class ActionRunner {
 
   private Optional<History> recent(Action action) {
     return Optional.ofNullable(histories.get(action))
-        .filter(last -> time.monotonicNanos() - last.endedNanos < MEMORY.toNanos());
+        .filter(last -> running.equals(Optional.of(action))
+            || time.monotonicNanos() - last.endedNanos < MEMORY.toNanos());
   }
 
   void run(Action action, ReplicaPlan plan) throws InterruptedException {
@@ -71,6 +72,9 @@ final class ActionRunner {
       return;
     }
     int setbacks = recent(action).map(History::setbacks).orElse(0);
+    if (setbacks == 0) {
+      histories.remove(action);
+    }
     LOG.atLevel(setbacks > 1 ? Level.DEBUG : Level.INFO)
         .log("Replicated volume {}: {}", actions.home().volume(), action);
     if (!action.mayBlock()) {

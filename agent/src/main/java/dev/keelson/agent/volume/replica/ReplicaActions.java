@@ -5,17 +5,23 @@ import dev.keelson.agent.volume.home.VolumeHomes;
 import dev.keelson.orchestrator.replication.Action;
 import dev.keelson.orchestrator.replication.Circumstance;
 import dev.keelson.orchestrator.replication.ReplicaPlan;
+import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.Replica;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 
 /** Carries out the actions of a {@link ReplicaPlan}. Stateless; blocks. */
 record ReplicaActions(ReplicaHost host, ReplicaHome home, DrbdDevice device) {
   void run(Action action, ReplicaPlan plan) throws IOException, InterruptedException {
     switch (action) {
       case NONE -> { }
-      case CREATE, ADOPT, DELETE, SET_ASIDE -> changeFiles(action, plan);
+      case CREATE -> changeFiles(() -> home.create(plan.replicas().size().imageBytes()));
+      case ADOPT -> changeFiles(home::adopt);
+      case DELETE -> changeFiles(home::delete);
+      case SET_ASIDE -> changeFiles(home::setAside);
       case ATTACH -> {
         home.markAttached();
         device.attach(home, new DrbdConfig(plan.local().stored().endpoint(), Replica.Endpoint.NONE), host.bandwidth());
@@ -37,6 +43,8 @@ record ReplicaActions(ReplicaHost host, ReplicaHome home, DrbdDevice device) {
       case UNMOUNT -> unmount(plan);
       case DEMOTE -> device.drbdadm("secondary");
       case CUT_OFF -> cutOff();
+      case TURN_AWAY -> fail(host.volume(home.volume()).map(PersistentVolumes::claim).stream()
+          .flatMap(claim -> host.podsUsing(claim).stream()).map(Pod::uid).toList());
       case GROW_IMAGE -> {
         home.grow(plan.replicas().size().imageBytes());
         device.refreshSizes();
@@ -49,14 +57,13 @@ record ReplicaActions(ReplicaHost host, ReplicaHome home, DrbdDevice device) {
     return device.config().orElseThrow(() -> new IOException("the volume has no DRBD device"));
   }
 
-  private void changeFiles(Action action, ReplicaPlan plan) throws IOException, InterruptedException {
+  private interface FileChange {
+    void run() throws IOException, InterruptedException;
+  }
+
+  private void changeFiles(FileChange change) throws IOException, InterruptedException {
     try (var _ = home.homes().gate().block(home.volume())) {
-      switch (action) {
-        case CREATE -> home.create(plan.replicas().size().imageBytes());
-        case ADOPT -> home.adopt();
-        case DELETE -> home.delete();
-        default -> home.homes().setAside(home.directory(), home.volume() + ".replica");
-      }
+      change.run();
     }
   }
 
@@ -79,8 +86,7 @@ record ReplicaActions(ReplicaHost host, ReplicaHome home, DrbdDevice device) {
     if (isNew && !hasFileSystem(path)) {
       ImageFiles.format(path);
     }
-    // Quick unless the kernel has recorded an error, with which the file system could not grow. 1: it was corrected.
-    ImageFiles.TOOLS.run("sh", "-c", "e2fsck -p \"$0\" || [ $? = 1 ]", path.toString());
+    ImageFiles.check(path, false); // With a recorded error, the file system could not grow.
     ImageFiles.TOOLS.run("mount", "-n", "-t", "ext4", "-o", "noinit_itable", path.toString(),
         Files.createDirectories(home.mountPoint()).toString());
     if (isNew && !Files.isDirectory(VolumeHomes.data(home.directory(), true))) {
@@ -114,10 +120,14 @@ record ReplicaActions(ReplicaHost host, ReplicaHome home, DrbdDevice device) {
   /** DRBD reports the blocked writes as successful, although the other copy lacks them. */
   private void cutOff() throws IOException, InterruptedException {
     device.failWrites(config());
-    for (var uid : home.homes().gate().linkedPodUids(home.directory())) {
+    fail(home.homes().gate().linkedPodUids(home.directory()));
+    DrbdDevice.resume(config());
+  }
+
+  private void fail(Collection<String> podUids) throws IOException {
+    for (var uid : podUids) {
       host.killPod(uid, "The copy of volume " + home.volume() + " on this node is no longer current.");
     }
-    DrbdDevice.resume(config());
   }
 
   /** The new blocks are blank in both copies. */

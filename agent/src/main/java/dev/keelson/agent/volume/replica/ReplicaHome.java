@@ -168,6 +168,10 @@ public record ReplicaHome(VolumeHomes homes, String volume) {
     homes.delete(partial());
   }
 
+  void setAside() throws IOException, InterruptedException {
+    homes.setAside(directory(), volume + ".replica");
+  }
+
   /** Frees the space of the copies that an earlier agent was creating or deleting. */
   static void deletePartial(VolumeHomes homes) throws IOException, InterruptedException {
     homes.delete(homes.directory().resolve(PARTIAL));

@@ -1,8 +1,10 @@
 package dev.keelson.agent.volume.replica;
 
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.Pod;
+import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -27,6 +29,11 @@ public interface ReplicaHost {
   Optional<String> replicationAddress();
 
   List<Pod> activePods();
+
+  /** Returns the node's pods that use a claim or wait for it, unless they are being deleted. */
+  default List<Pod> podsUsing(ObjectKey claim) {
+    return activePods().stream().filter(pod -> !pod.isDeleting() && VolumeClaims.usedBy(pod).contains(claim)).toList();
+  }
 
   /** Kills a pod's processes at once, and fails the pod. */
   void killPod(String uid, String message) throws IOException;

@@ -8,7 +8,6 @@ import dev.keelson.orchestrator.replication.LocalCopy;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
-import dev.keelson.orchestrator.volume.VolumeClaims;
 import dev.keelson.orchestrator.volume.data.Replica;
 import dev.keelson.orchestrator.volume.data.Replicas;
 import dev.keelson.orchestrator.volume.data.Transfer;
@@ -49,8 +48,7 @@ record ReplicaObserver(ReplicaHost host, ReplicaHome home, DrbdDevice device, Re
     if (isShuttingDown) {
       found.add(Circumstance.SHUTTING_DOWN);
     } else {
-      if (volume.status().phase() == PersistentVolumePhase.BOUND && host.activePods().stream()
-          .anyMatch(pod -> !pod.isDeleting() && VolumeClaims.usedBy(pod).contains(claim))) {
+      if (volume.status().phase() == PersistentVolumePhase.BOUND && !host.podsUsing(claim).isEmpty()) {
         found.add(Circumstance.WANTED);
       }
       if (!home.homes().gate().linkedPodUids(home.directory()).isEmpty()) {

@@ -37,6 +37,8 @@ public enum Action {
   DEMOTE(true),
   /** Makes all further writes fail, and kills the pods before they can learn the result of those that are blocked. */
   CUT_OFF(false),
+  /** Fails the pods that wait for this copy, so that their controllers create them where the other copy is. */
+  TURN_AWAY(false),
   /** Allocates the image in full, at the size in the record. */
   GROW_IMAGE(true),
   GROW_FILE_SYSTEM(true);

@@ -30,6 +30,10 @@ record StoragePlan(ReplicaPlan plan) {
     if (plan.is(Circumstance.CANNOT_ATTACH) && replicas.isRedundant()) {
       return Step.of(plan.outdated());
     }
+    if (plan.is(Circumstance.CANNOT_ATTACH) && plan.is(Circumstance.WANTED) && !plan.isCurrent()
+        && !replicas.isBlank()) {
+      return Step.of(Action.TURN_AWAY);
+    }
     return Step.of(plan.hasForsakenWrites() ? Action.SET_ASIDE : Action.ATTACH);
   }
 

@@ -186,6 +186,7 @@ final class ModelNode {
       case DEMOTE -> List.of(() -> device().demote());
       case CUT_OFF -> List.of(() -> device().disconnect(), () -> device().loseDisk(), this::killPod,
           () -> device().resume());
+      case TURN_AWAY -> List.of(this::stopPod);
       case GROW_IMAGE -> List.of(() -> files().bytes = bytes, () -> allocated = plan.replicas().size());
       case GROW_FILE_SYSTEM -> List.of(() -> grownBytes = bytes);
     };

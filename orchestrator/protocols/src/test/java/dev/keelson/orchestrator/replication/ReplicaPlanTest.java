@@ -53,6 +53,13 @@ final class ReplicaPlanTest {
   }
 
   @Test
+  void pods_wait_for_a_copy_that_cannot_be_attached_only_if_it_is_the_current_one() {
+    assertEquals(Step.of(Action.TURN_AWAY), stepOfA(ONLY_B, COPY, Circumstance.CANNOT_ATTACH, Circumstance.WANTED));
+    assertEquals(Step.of(Action.ATTACH), stepOfA(ONLY_A, COPY, Circumstance.CANNOT_ATTACH, Circumstance.WANTED));
+    assertEquals(Step.of(Action.ATTACH), stepOfA(ONLY_B, COPY, Circumstance.WANTED));
+  }
+
+  @Test
   void writes_that_only_this_copy_has_are_never_overwritten() {
     assertEquals(Step.of(Action.ATTACH), stepOfA(ONLY_B, COPY));
     assertEquals(Step.of(Action.SET_ASIDE), stepOfA(ONLY_B, COPY_WITH_OWN_WRITES));
