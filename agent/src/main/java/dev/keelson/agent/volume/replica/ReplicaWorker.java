@@ -80,6 +80,12 @@ final class ReplicaWorker {
   }
 
   private Next run() throws IOException, InterruptedException {
+    var next = advance();
+    lastFailure = "";
+    return next;
+  }
+
+  private Next advance() throws IOException, InterruptedException {
     if (isStale) {
       var stored = host.volume(name);
       volume = stored.orElse(volume);
@@ -92,7 +98,6 @@ final class ReplicaWorker {
     observer.home().homes().gate().setServed(name,
         plan.isServing() && step.action() != Action.UNMOUNT && runner.running().filter(this::changesMount).isEmpty());
     summary = new Summary(replicas, seen.copy().device().filter(device -> device.state().isPrimary()).isPresent());
-    lastFailure = "";
     if (!step.isIdle() && runner.isDue(step.action())) {
       if (step.write().isEmpty() || write(step.write().get())) {
         runner.run(step.action(), plan);
