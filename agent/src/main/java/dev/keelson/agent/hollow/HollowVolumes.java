@@ -18,6 +18,7 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
 import dev.keelson.orchestrator.types.storage.v1.CSIDriver;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
@@ -103,7 +104,8 @@ public final class HollowVolumes implements AutoCloseable {
     // Named after the claim's uid, so that retries create only one volume.
     var uid = claim.uid();
     var volume = PersistentVolume.empty();
-    volume.editMetadata().setName("pvc-" + uid).editAnnotations().put(VolumeAnnotations.PROVISIONED_BY, PROVISIONER);
+    volume.editMetadata().setName(PersistentVolumes.nameFor(uid)).editAnnotations()
+        .put(VolumeAnnotations.PROVISIONED_BY, PROVISIONER);
     var desired = claim.spec();
     var spec = volume.editSpec().setStorageClassName(kind.name())
         .setPersistentVolumeReclaimPolicy(kind.reclaimPolicy().orElse(PersistentVolumeReclaimPolicy.DELETE))

@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.operations.backup.volume.LocalClaim;
 import dev.keelson.orchestrator.operations.volume.ReplicaMover;
 import dev.keelson.orchestrator.operations.volume.ReplicatedClaim;
-import dev.keelson.orchestrator.volume.data.Replicas;
+import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -17,7 +17,7 @@ record ReplicaRescue(RestClient client, Consumer<String> progress) {
   /** @param force whether to leave a volume with one copy or none, instead of throwing */
   void run(String node, Duration timeout, boolean force) throws InterruptedException {
     for (var claim : LocalClaim.list(client)) {
-      if (Replicas.of(claim.volume()).filter(replicas -> replicas.involves(node)).isPresent()) {
+      if (ReplicatedStorage.involves(claim.volume(), node)) {
         try {
           move(claim.key(), node, timeout, force);
         } catch (UserError failed) {

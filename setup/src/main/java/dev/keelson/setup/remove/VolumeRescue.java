@@ -11,7 +11,6 @@ import dev.keelson.orchestrator.operations.volume.VolumeMover;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
-import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.io.IOException;
 import java.util.LinkedHashSet;
@@ -38,7 +37,7 @@ record VolumeRescue(RestClient client, Consumer<String> progress) {
         throw new UserError("the data of " + claim + " is being copied to " + name + ": wait for that, or run"
             + " \"keelson volumes cancel " + claim + "\"");
       }
-      if (PersistentVolumes.localNode(volume).equals(Optional.of(name)) && !ReplicatedStorage.isReplicated(volume)) {
+      if (PersistentVolumes.onlyNode(volume).equals(Optional.of(name))) {
         progress.accept("Volume " + (claim.name().isEmpty() ? volume.name() : "of " + claim) + " ("
             + PlacedCopy.formatSize(PersistentVolumes.capacity(volume).value()) + ") is on " + name);
       }
@@ -77,7 +76,7 @@ record VolumeRescue(RestClient client, Consumer<String> progress) {
 
   private List<LocalClaim> claimsOn(String node) {
     return LocalClaim.list(client).stream()
-        .filter(claim -> claim.node().equals(node) && !ReplicatedStorage.isReplicated(claim.volume())).toList();
+        .filter(claim -> PersistentVolumes.onlyNode(claim.volume()).equals(Optional.of(node))).toList();
   }
 
   private void leave(List<LocalClaim> claims) {

@@ -18,7 +18,7 @@ import dev.keelson.orchestrator.volume.data.Inventory;
 import dev.keelson.orchestrator.volume.data.Job;
 import dev.keelson.orchestrator.volume.data.JobState;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
-import dev.keelson.orchestrator.volume.data.Replicas;
+import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.io.IOException;
 import java.time.Duration;
@@ -150,7 +150,7 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
   private CleanupPlan plan(Optional<PersistentVolume> volume) {
     return new CleanupPlan(volume.flatMap(Transfer::of), node.nodeName(),
         volume.flatMap(PersistentVolumes::localNode).filter(node.nodeName()::equals).isPresent()
-            || volume.flatMap(Replicas::of).filter(replicas -> replicas.involves(node.nodeName())).isPresent());
+            || volume.filter(found -> ReplicatedStorage.involves(found, node.nodeName())).isPresent());
   }
 
   private void cleanUp(String volume) throws IOException, InterruptedException {

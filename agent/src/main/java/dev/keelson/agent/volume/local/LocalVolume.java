@@ -79,11 +79,6 @@ final class LocalVolume {
     return Optional.empty();
   }
 
-  /** Derives the volume's name from the claim's uid, so that retries create only one volume. */
-  static String name(PersistentVolumeClaim claim) {
-    return "pvc-" + claim.uid();
-  }
-
   static PersistentVolume of(PersistentVolumeClaim claim, StorageClass storageClass, String node, Path home) {
     boolean sized = LocalStorage.isSized(storageClass);
     var volume = PersistentVolumes.provisioned(claim, storageClass);

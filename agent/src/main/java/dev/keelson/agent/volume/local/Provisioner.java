@@ -58,14 +58,14 @@ record Provisioner(ApiClient client, ApiClient reader, String node, VolumeHomes 
     } else if (LocalStorage.isSized(storageClass)
         ? room.allocate(() -> create(claim, storageClass)) : create(claim, storageClass)) {
       events.record(claim, EventType.NORMAL, "ProvisioningSucceeded",
-          "Successfully provisioned volume " + LocalVolume.name(claim));
+          "Successfully provisioned volume " + PersistentVolumes.nameFor(claim.uid()));
     }
   }
 
   /** Creates the directory and then the PersistentVolume, so that no volume is ever without its directory. */
   private boolean create(PersistentVolumeClaim claim, StorageClass storageClass)
       throws IOException, InterruptedException {
-    var name = LocalVolume.name(claim);
+    var name = PersistentVolumes.nameFor(claim.uid());
     var home = homes.home(name);
     if (find(name).isPresent()) {
       return false; // if its data is missing, an empty directory would let pods start without it

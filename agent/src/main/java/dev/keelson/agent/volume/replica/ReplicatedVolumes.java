@@ -12,7 +12,6 @@ import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.replication.DrbdState;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
-import dev.keelson.orchestrator.volume.data.Replicas;
 import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import dev.keelson.serving.metrics.Family;
 import java.io.IOException;
@@ -96,7 +95,7 @@ public final class ReplicatedVolumes implements AutoCloseable {
     }
 
     boolean isInvolved(PersistentVolume volume) {
-      return Replicas.of(volume).filter(replicas -> replicas.involves(host.nodeName())).isPresent();
+      return ReplicatedStorage.involves(volume, host.nodeName());
     }
 
     ReplicaWorker workerOf(String volume) {

@@ -35,8 +35,13 @@ public final class PersistentVolumes {
 
   /** The node whose agent has provisioned the volume and has to delete it now; empty if there is none. */
   public static Optional<String> nodeToDeleteIt(PersistentVolume volume) {
+    return onlyNode(volume).filter(_ -> isDueForDeletion(volume));
+  }
+
+  /** The node that has the only copy of a local volume; empty for other volumes, also for replicated ones. */
+  public static Optional<String> onlyNode(PersistentVolume volume) {
     boolean isLocal = volume.annotation(VolumeAnnotations.PROVISIONED_BY).equals(VolumeAnnotations.LOCAL_PROVISIONER);
-    return isLocal && isDueForDeletion(volume) ? localNode(volume) : Optional.empty();
+    return isLocal ? localNode(volume) : Optional.empty();
   }
 
   /** The node that has the data of a local volume, or is the primary of a replicated one; otherwise empty. */
@@ -66,10 +71,15 @@ public final class PersistentVolumes {
     return volume;
   }
 
-  /** Returns a new file system for a claim, still without a location. Its name makes retries create only one. */
+  /** Returns the name of the volume that is provisioned for a claim. It makes retries create only one. */
+  public static String nameFor(String claimUid) {
+    return "pvc-" + claimUid;
+  }
+
+  /** Returns a new file system for a claim, still without a location. */
   public static PersistentVolume provisioned(PersistentVolumeClaim claim, StorageClass storageClass) {
     var volume = PersistentVolume.empty();
-    volume.editMetadata().setName("pvc-" + claim.uid()).editAnnotations()
+    volume.editMetadata().setName(nameFor(claim.uid())).editAnnotations()
         .put(VolumeAnnotations.PROVISIONED_BY, storageClass.provisioner());
     var reclaim = storageClass.hasReclaimPolicy() ? storageClass.reclaimPolicyText() : "Delete";
     var spec = volume.editSpec().setStorageClassName(VolumeClaims.storageClass(claim))

@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.VolumeClaims;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
@@ -27,7 +28,7 @@ record FullNodes(ApiClient client, Lister<Node> nodes, Lister<StorageClass> clas
     long needed = LocalStorage.allocation(VolumeClaims.requested(claim).value());
     // The claim's own volume may have taken the room, and not be in the cache yet.
     if (nodes.get(ObjectKey.of(name)).filter(node -> LocalStorage.freeBytes(node) < needed).isEmpty()
-        || client.find(PersistentVolume.TYPE, ObjectKey.of("pvc-" + claim.uid())).isPresent()) {
+        || client.find(PersistentVolume.TYPE, ObjectKey.of(PersistentVolumes.nameFor(claim.uid()))).isPresent()) {
       return false;
     }
     var changed = claim.copy();

@@ -126,16 +126,25 @@ public record Replicas(long epoch, Roles roles, List<Replica> copies, List<Repli
     return copies.stream().filter(copy -> !copy.node().equals(node)).findAny();
   }
 
+  /** Returns the listed copies, and then the retired ones. */
+  public Stream<Replica> allCopies() {
+    return Stream.concat(copies.stream(), retired.stream());
+  }
+
+  /** Whether the node of a listed copy reports a problem. */
+  public boolean isFailing() {
+    return copies.stream().anyMatch(copy -> !copy.status().problem().isEmpty());
+  }
+
   /** Whether the node's copy, listed or retired, has never been complete, or is being overwritten. */
   public boolean isIncomplete(String node) {
-    return !isCurrent(node) && Stream.concat(copies.stream(), retired.stream())
-        .filter(copy -> copy.node().equals(node) && copy.exists())
+    return !isCurrent(node) && allCopies().filter(copy -> copy.node().equals(node) && copy.exists())
         .anyMatch(copy -> copy.status().partial() || copy.outdatedSince().isEmpty());
   }
 
   /** Whether the node has a copy, or a retired one. */
   public boolean involves(String node) {
-    return Stream.concat(copies.stream(), retired.stream()).anyMatch(copy -> copy.node().equals(node));
+    return allCopies().anyMatch(copy -> copy.node().equals(node));
   }
 
   /** Makes a node the primary, and the only one that is current. */

@@ -35,6 +35,11 @@ public final class ReplicatedStorage {
     return !volume.annotation(Replicas.ANNOTATION).isEmpty();
   }
 
+  /** Whether the volume is replicated, and the node has a copy of it, or a retired one. */
+  public static boolean involves(PersistentVolume volume, String node) {
+    return Replicas.of(volume).filter(replicas -> replicas.involves(node)).isPresent();
+  }
+
   /** Whether a claim's replicated volume has data, but only one current copy of it. */
   public static boolean lacksRedundancy(PersistentVolume volume) {
     return volume.status().phase() == PersistentVolumePhase.BOUND

@@ -29,7 +29,7 @@ final class NewClaim {
 
   static PersistentVolume volume(ApiClient client, BackupRecord from, long bytes, ObjectKey claim, Transfer transfer) {
     var volume = PersistentVolume.empty();
-    var annotations = volume.editMetadata().setName("pvc-" + transfer.id()).editAnnotations();
+    var annotations = volume.editMetadata().setName(PersistentVolumes.nameFor(transfer.id())).editAnnotations();
     annotations.put(VolumeAnnotations.PROVISIONED_BY, VolumeAnnotations.LOCAL_PROVISIONER);
     if (from.sized()) {
       annotations.put(LocalStorage.ENFORCED_SIZE, "true");

@@ -12,7 +12,9 @@ import dev.keelson.orchestrator.volume.data.Replica;
 import dev.keelson.orchestrator.volume.data.Replicas;
 import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -20,12 +22,19 @@ import java.util.stream.Collectors;
  * Chooses the node for a new copy of a replicated volume.
  *
  * @param volumes all volumes of the cluster
+ * @param promised for each node, the bytes of the copies that it has yet to create
  * @param group the claim's pods, which must be able to run there, and their other volumes
  */
-record ReplicaNodes(List<Node> nodes, List<PersistentVolume> volumes, ClaimGroup group, long bytes) {
+record ReplicaNodes(List<Node> nodes, List<PersistentVolume> volumes, Map<String, Long> promised, ClaimGroup group,
+    long bytes) {
   static ReplicaNodes read(RestClient client, ObjectKey claim, long bytes) {
+    var volumes = client.list(PersistentVolume.TYPE, Selection.ALL);
+    var promised = new HashMap<String, Long>();
+    volumes.stream().flatMap(volume -> Replicas.of(volume).stream()).forEach(replicas -> replicas.copies().stream()
+        .filter(copy -> !copy.exists() && !replicas.isCurrent(copy.node()))
+        .forEach(copy -> promised.merge(copy.node(), replicas.size().imageBytes(), Long::sum)));
     return new ReplicaNodes(client.list(Node.TYPE, Selection.ALL, node -> node.editStatus().removeImages()),
-        client.list(PersistentVolume.TYPE, Selection.ALL), ClaimGroup.of(client, claim), bytes);
+        volumes, promised, ClaimGroup.of(client, claim), bytes);
   }
 
   /** Prefers nodes with copies of the pods' other volumes, then another zone, then the most room. */
@@ -71,11 +80,7 @@ record ReplicaNodes(List<Node> nodes, List<PersistentVolume> volumes, ClaimGroup
     return LocalStorage.freeBytes(node) - promised(node);
   }
 
-  /** Returns the bytes of the copies that the node has yet to create. */
   private long promised(Node node) {
-    return volumes.stream().flatMap(volume -> Replicas.of(volume).stream())
-        .filter(replicas -> !replicas.isCurrent(node.name())
-            && replicas.copyOn(node.name()).filter(copy -> !copy.exists()).isPresent())
-        .mapToLong(replicas -> replicas.size().imageBytes()).sum();
+    return promised.getOrDefault(node.name(), 0L);
   }
 }

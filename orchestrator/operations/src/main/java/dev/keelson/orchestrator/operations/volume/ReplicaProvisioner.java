@@ -39,7 +39,7 @@ record ReplicaProvisioner(RestClient client, EventRecorder events) {
       fail(claim, unsupported.get());
       return true;
     }
-    var name = "pvc-" + claim.uid();
+    var name = PersistentVolumes.nameFor(claim.uid());
     if (client.find(PersistentVolume.TYPE, ObjectKey.of(name)).isPresent()) {
       return true;
     }

@@ -62,8 +62,8 @@ public record Transfers(RestClient client) {
       }
       ids.put(state.volume().name(), state.transfer().id());
     }
-    var toMove = group.volumes().stream().filter(volume -> !ReplicatedStorage.isReplicated(volume))
-        .filter(volume -> !ids.containsKey(volume.name()) && !nodeOf(volume).equals(wanted)).toList();
+    var toMove = group.volumes().stream().filter(volume -> !ids.containsKey(volume.name())
+        && PersistentVolumes.onlyNode(volume).filter(holder -> !holder.equals(wanted)).isPresent()).toList();
     if (toMove.isEmpty() && ids.isEmpty()) {
       throw new IOException("claim " + claim + " is already on node " + wanted + "; choose another node");
     }

@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.types.storage.v1.VolumeBindingMode;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.VolumeClaims;
 import dev.keelson.orchestrator.volume.data.ReplicaEdits;
@@ -91,7 +92,7 @@ final class NodeVolumes {
       throw review.forbidden("node \"" + node + "\" can only create volumes for claims scheduled to it");
     }
     // With the name of a deleted volume, the node would get the password of that volume's backups.
-    var name = "pvc-" + claim.orElseThrow().uid();
+    var name = PersistentVolumes.nameFor(claim.orElseThrow().uid());
     if (review.operation() == Operation.CREATE && !volume.name().equals(name)) {
       throw review.forbidden("node \"" + node + "\" must name the volume of this claim \"" + name + "\"");
     }
