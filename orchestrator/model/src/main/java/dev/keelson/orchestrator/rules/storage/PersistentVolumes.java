@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.rules.pod.VolumeClaims;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeSpec;
 import dev.keelson.orchestrator.volume.data.Replicas;
+import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.util.List;
 import java.util.Set;
@@ -21,6 +22,7 @@ import java.util.Set;
 /** Validates persistent volumes: each has exactly one source, which must not change. */
 final class PersistentVolumes {
   private static final Set<String> POLICIES = Set.of("Delete", "Recycle", "Retain");
+  private static final String USE_COMMAND = "; use \"keelson volumes\" to change the copies";
 
   private PersistentVolumes() {}
 
@@ -37,6 +39,9 @@ final class PersistentVolumes {
     }
     Values.supportedIfPresent(spec.volumeMode(), VolumeClaims.VOLUME_MODES);
     VolumeAttributes.checkVolume(spec);
+    if (ReplicatedStorage.isReplicated(volume.view())) {
+      checkReplicas(volume);
+    }
   }
 
   private static void capacity(FieldValue capacity) {
@@ -86,19 +91,20 @@ final class PersistentVolumes {
     }
     Values.unchanged(spec.volumeMode().shownAs(volume.pseudoField("volumeMode")), before.volumeMode());
     VolumeAttributes.checkVolumeUpdate(spec, before);
-    if (Replicas.of(old.view()).isPresent()) {
-      checkReplicas(volume);
-    } else if (!moves) {
-      VolumeAffinity.validateUpdate(volume, old);
+    if (!ReplicatedStorage.isReplicated(old.view())) {
+      if (!moves) {
+        VolumeAffinity.validateUpdate(volume, old);
+      }
+    } else if (!ReplicatedStorage.isReplicated(volume.view())) {
+      volume.metadata().annotations().key(Replicas.ANNOTATION).forbidden("may not be removed" + USE_COMMAND);
     }
   }
 
-  /** The record decides which copy has the data, so an edit of the object must neither lose nor contradict it. */
+  /** The record decides which copy has the data, so the object must not contradict it. */
   private static void checkReplicas(PersistentVolumeField volume) {
     var replicas = Replicas.of(volume.view());
     if (replicas.isEmpty()) {
-      volume.metadata().annotations().key(Replicas.ANNOTATION)
-          .forbidden("may not be removed or made invalid; use \"keelson volumes\" to change the copies");
+      volume.metadata().annotations().key(Replicas.ANNOTATION).forbidden("must be a valid record" + USE_COMMAND);
     } else if (!replicas.get().annotate(volume.view()).spec().nodeAffinity().json()
         .equals(volume.view().spec().nodeAffinity().json())) {
       volume.spec().nodeAffinity().forbidden("must name the nodes with current copies");
