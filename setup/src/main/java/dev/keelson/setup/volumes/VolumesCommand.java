@@ -18,7 +18,6 @@ import dev.keelson.orchestrator.operations.volume.Transfers;
 import dev.keelson.orchestrator.operations.volume.VolumeMover;
 import dev.keelson.orchestrator.value.Names;
 import dev.keelson.orchestrator.value.RecordJson;
-import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.serving.log.Logs;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.status.Target;
@@ -122,11 +121,16 @@ public abstract class VolumesCommand implements Callable<Integer> {
       boolean replicates) throws IOException, InterruptedException {
     var key = claim(claim, "default");
     var target = node(node);
+    if (replicates && from != null) {
+      throw new ParameterException(command(), "--from moves a copy, and --replicate converts a claim; give only one");
+    }
     run(client -> {
       var replicated = new ReplicatedClaim(client, key);
-      if (replicated.exists() && Transfer.running(replicated.volume()).isEmpty()) {
+      if (replicated.isSettled()) {
         var mover = new ReplicaMover(client, key, this::print);
-        if (!replicates) {
+        if (replicates) {
+          mover.requireCopyOn(target);
+        } else {
           mover.start(from == null ? "" : node(from), target);
         }
         var _ = mover.follow(Wait.forever());
@@ -165,8 +169,15 @@ public abstract class VolumesCommand implements Callable<Integer> {
   void cancel(@Parameters(paramLabel = "CLAIM", description = CLAIM_HELP) String claim)
       throws IOException, InterruptedException {
     var key = claim(claim, "default");
-    run(client -> new Transfers(client).cancel(key));
-    print("Cancelled the transfer of " + key + "; \"keelson volumes\" shows when it has been undone.");
+    run(client -> {
+      if (new ReplicatedClaim(client, key).isSettled()) {
+        new ReplicaMover(client, key, this::print).cancel();
+        print("Cancelled the move of a copy of " + key + ".");
+      } else {
+        new Transfers(client).cancel(key);
+        print("Cancelled the transfer of " + key + "; \"keelson volumes\" shows when it has been undone.");
+      }
+    });
   }
 
   static ObjectKey claim(String text, String namespace) {

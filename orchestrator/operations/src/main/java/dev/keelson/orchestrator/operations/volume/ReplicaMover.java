@@ -39,6 +39,26 @@ public record ReplicaMover(RestClient client, ObjectKey claim, Consumer<String> 
     });
   }
 
+  /** Withdraws a move that has not yet replaced its copy. */
+  public void cancel() {
+    new ReplicatedClaim(client, claim).change(replicas -> {
+      if (replicas.move().to().isEmpty()) {
+        throw new UserError("no move of " + claim + " is waiting to begin; " + ReplicaFindings.describe(replicas)
+            + "; to undo one that has begun, move the new copy back");
+      }
+      return replicas.with(Replicas.Move.NONE);
+    });
+  }
+
+  /** Throws unless the node has a copy. For a conversion that an earlier command has begun. */
+  public void requireCopyOn(String node) {
+    var replicas = new ReplicatedClaim(client, claim).replicas();
+    if (replicas.copyOn(node).isEmpty()) {
+      throw new UserError("claim " + claim + " is already replicated (" + ReplicaFindings.describe(replicas)
+          + "); to move a copy to " + node + ", leave out --replicate");
+    }
+  }
+
   private String choose(ReplicaNodes nodes, Replicas replicas) {
     var holders = replicas.copies().stream().map(Replica::node).toList();
     return nodes.choose(holders).orElseThrow(
@@ -65,7 +85,7 @@ public record ReplicaMover(RestClient client, ObjectKey claim, Consumer<String> 
   /** Returns whether the volume has become redundant in time. Throws if a copy fails. */
   public boolean follow(Wait limit) throws InterruptedException {
     return new ReplicatedClaim(client, claim).follow(replicas -> {
-      if (replicas.copies().stream().anyMatch(copy -> !copy.status().problem().isEmpty())) {
+      if (replicas.isFailing()) {
         throw new UserError("a copy of " + claim + " fails, and its node keeps trying: "
             + ReplicaFindings.describe(replicas));
       }

@@ -22,15 +22,15 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** Changes the record of one replicated claim for an administrator. Errors are meant for the user. */
 public record ReplicatedClaim(ApiClient client, ObjectKey claim) {
   private static final Duration POLL = Duration.ofSeconds(1);
   private static final Duration GROWTH_TIMEOUT = Duration.ofMinutes(1);
 
-  public boolean exists() {
-    return find().isPresent();
+  /** Whether the claim has a replicated volume, and no conversion or restore of it is running. */
+  public boolean isSettled() {
+    return find().filter(volume -> Transfer.running(volume).isEmpty()).isPresent();
   }
 
   private Optional<PersistentVolume> find() {
@@ -79,8 +79,12 @@ public record ReplicatedClaim(ApiClient client, ObjectKey claim) {
     change(now -> now.with(new Replicas.Size(Math.max(bytes, now.size().imageBytes()), now.size().fileSystemBytes())));
     return Wait.atMost(GROWTH_TIMEOUT).every(POLL).untilPresent(() -> find()
             .filter(volume -> Replicas.of(volume).orElseThrow().size().fileSystemBytes() >= bytes))
-        .orElseThrow(() -> new IOException("the volume grows when both copies are current and have the room; "
-            + ReplicaFindings.describe(replicas())));
+        .orElseThrow(() -> new IOException(whyNotGrown(replicas())));
+  }
+
+  private static String whyNotGrown(Replicas replicas) {
+    return (replicas.isRedundant() && !replicas.isFailing() ? "the nodes are still growing the volume; "
+        : "the volume grows when both copies are current and have the room; ") + ReplicaFindings.describe(replicas);
   }
 
   /** Makes an outdated copy the only current one, and returns what that loses. */
@@ -107,8 +111,7 @@ public record ReplicatedClaim(ApiClient client, ObjectKey claim) {
         throw new UserError("node " + current + " works and has a current copy, so nothing needs to be promoted");
       }
     }
-    var copy = Stream.concat(replicas.copies().stream(), replicas.retired().stream())
-        .filter(each -> each.node().equals(node) && each.exists()).findFirst()
+    var copy = replicas.allCopies().filter(each -> each.node().equals(node) && each.exists()).findFirst()
         .orElseThrow(() -> new UserError("node " + node + " has no copy of " + claim + "; "
             + ReplicaFindings.describe(replicas)));
     if (replicas.isIncomplete(node)) {
