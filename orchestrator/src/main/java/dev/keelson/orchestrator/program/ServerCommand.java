@@ -34,10 +34,9 @@ import dev.keelson.orchestrator.operations.status.MemberRoutes;
 import dev.keelson.orchestrator.operations.status.ProtectionFindings;
 import dev.keelson.orchestrator.operations.status.ServerFacts;
 import dev.keelson.orchestrator.operations.upgrade.ServerUpgrades;
+import dev.keelson.orchestrator.operations.volume.ClaimControllers;
 import dev.keelson.orchestrator.operations.volume.OwnApi;
-import dev.keelson.orchestrator.operations.volume.ReplicaController;
 import dev.keelson.orchestrator.operations.volume.RepositoryTickets;
-import dev.keelson.orchestrator.operations.volume.SizedClaims;
 import dev.keelson.orchestrator.operations.volume.TransferDriver;
 import dev.keelson.orchestrator.program.controllers.ControllerFlags;
 import dev.keelson.orchestrator.program.controllers.ControllerKeys;
@@ -268,8 +267,7 @@ public final class ServerCommand implements Callable<Integer> {
     var kubeconfig = flags.adminKubeconfig(certDir);
     var client = new RestClient(closer.add(new OwnApi(server.transport(User.SERVER), kubeconfig)));
     closer.add(TransferDriver.start(client, member.members()::leads, SystemRandom.seeded()));
-    closer.add(SizedClaims.start(client, member.members()::leads));
-    closer.add(ReplicaController.start(client, member.members()::leads));
+    closer.add(ClaimControllers.start(client, member.members()::leads));
     if (protections.has(Protection.APPEND_ONLY_BACKUPS)) {
       var tickets = new RepositoryTickets(server.client(User.SERVER), SystemTime.CLOCK);
       server.mount(Repository.GATEWAY_PATH, closer.add(new ResticGateway(tickets)));

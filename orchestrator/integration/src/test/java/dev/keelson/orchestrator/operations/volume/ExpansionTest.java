@@ -51,7 +51,8 @@ final class ExpansionTest {
 
   @Test
   void the_leader_adds_the_sized_class_to_that_of_the_agents(@TempDir Path directory) throws Exception {
-    try (var api = LiveApi.start(directory); var _ = SizedClaims.start((RestClient) api.admin(), () -> true)) {
+    try (var api = LiveApi.start(directory);
+        var _ = ClaimControllers.start((RestClient) api.admin(), () -> true)) {
       api.admin().create(ResourceTypes.STORAGE_CLASSES, "",
           Yaml.object("{metadata: {name: local}, provisioner: local.keelson.dev}"));
       new Eventually(api, ResourceTypes.STORAGE_CLASSES).that(() -> "the class is missing",

@@ -124,6 +124,21 @@ final class ReplicatedClaimsTest {
   }
 
   @Test
+  void no_volume_gets_a_malformed_record() {
+    var volume = PersistentVolume.of(Yaml.object("""
+        metadata: {name: plain}
+        spec: {capacity: {storage: 1Mi}, accessModes: [ReadWriteOnce], hostPath: {path: /data}}
+        """));
+    var malformed = volume.copy();
+    VolumeAnnotations.put(malformed, Replicas.ANNOTATION, "{}");
+    assertRefused("must be a valid record", () -> client.create(PersistentVolume.TYPE, "", malformed));
+
+    client.create(PersistentVolume.TYPE, "", volume);
+    assertRefused("must be a valid record", () -> client.patch(PersistentVolume.TYPE, ObjectKey.of(volume),
+        Patch.merge(Yaml.object("metadata: {annotations: {keelson.dev/replicas: '{}'}}"))));
+  }
+
+  @Test
   void a_node_changes_only_the_record_and_only_as_the_protocol_allows() {
     createRedundant();
     writeAs("b", replicas -> replicas.alone("b", NOW));
@@ -165,7 +180,7 @@ final class ReplicatedClaimsTest {
   @Test
   void a_copy_on_a_deleted_node_is_replaced_and_a_released_volume_goes_with_its_last_copy() throws Exception {
     createRedundant();
-    try (var _ = ReplicaController.start(client, () -> true)) {
+    try (var _ = ClaimControllers.start(client, () -> true)) {
       client.delete(Node.TYPE, ObjectKey.of("b"), Deletion.defaults());
       var eventually = new Eventually(api, ResourceTypes.PERSISTENT_VOLUMES);
       eventually.that(() -> "c has no copy", () -> claim.replicas().copyOn("c").isPresent());
@@ -198,6 +213,18 @@ final class ReplicatedClaimsTest {
     assertFails("that would stay is not current", () -> mover.start("a", "c"));
     mover.start("", "c");
     assertEquals(new Replicas.Move("b", "c"), claim.replicas().move());
+
+    mover.cancel();
+    assertEquals(Replicas.Move.NONE, claim.replicas().move());
+    assertFails("no move of default/data is waiting to begin", mover::cancel);
+  }
+
+  @Test
+  void a_conversion_is_repeated_only_for_a_node_with_a_copy() {
+    createRedundant();
+    var mover = new ReplicaMover(client, CLAIM, _ -> { });
+    mover.requireCopyOn("b");
+    assertFails("is already replicated", () -> mover.requireCopyOn("c"));
   }
 
   @Test

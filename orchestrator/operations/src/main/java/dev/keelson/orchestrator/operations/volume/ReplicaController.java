@@ -6,10 +6,8 @@ import dev.keelson.base.time.SystemTime;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.RestClient;
-import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventSource;
-import dev.keelson.orchestrator.client.event.EventWriter;
 import dev.keelson.orchestrator.client.informer.Lister;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
@@ -19,8 +17,6 @@ import dev.keelson.orchestrator.replication.PlacementPlan;
 import dev.keelson.orchestrator.replication.PlacementPlan.Health;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
-import dev.keelson.orchestrator.types.ApiObject;
-import dev.keelson.orchestrator.types.ObjectType;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
@@ -32,13 +28,9 @@ import dev.keelson.orchestrator.volume.data.Replica;
 import dev.keelson.orchestrator.volume.data.Replicas;
 import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
-import dev.keelson.serving.lifecycle.Closer;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * While this server leads, provisions replicated claims, replaces lost copies, and deletes released volumes. Failover
  * does not depend on it. The worker "replica placement" takes claims, and volumes without a namespace, from a queue.
  */
-public final class ReplicaController {
+final class ReplicaController {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaController.class);
   private static final Backoff RETRIES = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30));
   /** For what waits for nodes or for a time. */
@@ -59,41 +51,33 @@ public final class ReplicaController {
   private final TypedInformer<PersistentVolumeClaim> claims;
   private final TypedInformer<StorageClass> classes;
   private final ReplicaHealth health = new ReplicaHealth(this::node, SystemTime.CLOCK);
-  private final Closer term;
+  private final ClaimTerm term;
   /** It starts with the first replicated volume, so that other clusters do not pay for it. */
   private Optional<Lister<Node>> nodes = Optional.empty();
 
-  private ReplicaController(RestClient client, Closer term) {
-    this.client = client;
+  ReplicaController(ClaimTerm term) {
+    this.client = term.client();
     this.term = term;
-    this.queue = term.add(new WorkQueue<>(SystemTime.CLOCK, RETRIES));
-    this.events = term.add(EventWriter.start(client, SystemTime.CLOCK))
-        .recorder(new EventSource(VolumeAnnotations.REPLICATED_PROVISIONER, ""));
-    this.volumes = watch(PersistentVolume.TYPE);
-    this.claims = watch(PersistentVolumeClaim.TYPE);
-    this.classes = watch(StorageClass.TYPE);
+    this.queue = term.closer().add(new WorkQueue<>(SystemTime.CLOCK, RETRIES));
+    this.events = term.events().recorder(new EventSource(VolumeAnnotations.REPLICATED_PROVISIONER, ""));
+    this.volumes = term.watch(PersistentVolume.TYPE);
+    this.claims = term.claims();
+    this.classes = term.classes();
   }
 
-  public static AutoCloseable start(RestClient client, BooleanSupplier leads) {
-    return LeaderTerm.start(Workers.SYSTEM.named("replicated claims"), leads,
-        term -> new ReplicaController(client, term).begin());
-  }
-
-  private <T extends ApiObject> TypedInformer<T> watch(ObjectType<T> type) {
-    return term.add(TypedInformer.start(client, type, Selection.ALL, new SecureRandom()));
-  }
-
-  private void begin() {
+  void start() {
     var _ = volumes.listen((before, after) -> after.or(() -> before).filter(ReplicatedStorage::isReplicated)
         .ifPresent(volume -> {
           queue.add(ObjectKey.of(volume));
-          before.flatMap(Replicas::of).ifPresent(old -> after.flatMap(Replicas::of)
-              .ifPresent(now -> new ReplicaEvents(events).changed(volume, old, now)));
+          if (!PersistentVolumes.isDueForDeletion(volume)) { // Its copies leave one by one, which is no failover.
+            before.flatMap(Replicas::of).ifPresent(old -> after.flatMap(Replicas::of)
+                .ifPresent(now -> new ReplicaEvents(events).changed(volume, old, now)));
+          }
         }));
     var _ = claims.listen((_, after) -> after.ifPresent(this::enqueue));
     var _ = classes.listen((_, after) -> after.filter(ReplicatedStorage::isReplicated)
         .ifPresent(_ -> claims.lister().all().forEach(this::enqueue)));
-    term.add(Workers.SYSTEM.named("replica placement").start(queue.drainTo(this::handle))::cancel);
+    term.closer().add(Workers.SYSTEM.named("replica placement").start(queue.drainTo(this::handle))::cancel);
   }
 
   private void enqueue(PersistentVolumeClaim claim) {
@@ -136,8 +120,7 @@ public final class ReplicaController {
         classes.lister().get(ObjectKey.of(PersistentVolumes.storageClass(volume))).orElse(StorageClass.ABSENT));
     Function<String, Health> healthOf = node -> health.of(key.name(), replicas, node, replaceAfter);
     if (PersistentVolumes.isDueForDeletion(volume)) {
-      if (Stream.concat(replicas.copies().stream(), replicas.retired().stream())
-          .allMatch(copy -> healthOf.apply(copy.node()) == Health.DELETED)) {
+      if (replicas.allCopies().allMatch(copy -> healthOf.apply(copy.node()) == Health.DELETED)) {
         client.deleteIfExists(PersistentVolume.TYPE, key, Deletion.defaults().ifUid(volume.uid()));
       }
       return true;
@@ -155,7 +138,7 @@ public final class ReplicaController {
   /** Confirms a deletion with the store, because the cache may lack a new node. */
   private Optional<Node> node(String name) {
     if (nodes.isEmpty()) {
-      var informer = watch(Node.TYPE);
+      var informer = term.watch(Node.TYPE);
       var _ = informer.listen((before, after) -> {
         if (!before.map(NodeConditions::isReporting).equals(after.map(NodeConditions::isReporting))) {
           volumes.lister().all().stream().filter(ReplicatedStorage::isReplicated).map(ObjectKey::of)

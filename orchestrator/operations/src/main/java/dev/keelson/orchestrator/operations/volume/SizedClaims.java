@@ -4,13 +4,9 @@ import dev.keelson.base.time.Backoff;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.RestClient;
-import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.event.EventSource;
-import dev.keelson.orchestrator.client.event.EventWriter;
-import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.object.ObjectKey;
-import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.types.storage.v1.VolumeBindingMode;
@@ -20,12 +16,10 @@ import dev.keelson.orchestrator.volume.data.JobItem;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Peer;
 import dev.keelson.orchestrator.volume.data.Repository;
-import dev.keelson.serving.lifecycle.Closer;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,37 +28,34 @@ import org.slf4j.LoggerFactory;
  * While this server leads, creates the classes {@code local-sized} and {@code replicated}, and expands the claims whose
  * size is enforced. During each term as leader, it runs four workers on a queue of claims.
  */
-public final class SizedClaims {
+final class SizedClaims {
   private static final Logger LOG = LoggerFactory.getLogger(SizedClaims.class);
   private static final ObjectKey CLASS = ObjectKey.of("local-sized");
   private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
   /** A node that is down must not delay the claims of others. */
   private static final int WORKERS = 4;
 
+  private final ClaimTerm term;
   private final RestClient client;
   private final SecureRandom random = new SecureRandom();
 
-  private SizedClaims(RestClient client) {
-    this.client = client;
+  SizedClaims(ClaimTerm term) {
+    this.term = term;
+    this.client = term.client();
   }
 
-  public static AutoCloseable start(RestClient client, BooleanSupplier leads) {
-    return LeaderTerm.start(Workers.SYSTEM.named("sized claims"), leads, new SizedClaims(client)::beginTerm);
-  }
-
-  private void beginTerm(Closer term) {
-    var queue = term.add(new WorkQueue<ObjectKey>(SystemTime.CLOCK, RETRIES));
-    var writer = term.add(EventWriter.start(client, SystemTime.CLOCK));
+  void start() {
+    var queue = term.closer().add(new WorkQueue<ObjectKey>(SystemTime.CLOCK, RETRIES));
     // The first agent creates the class "local". A cluster without agents gets none of the classes.
-    var _ = term.add(TypedInformer.start(client, StorageClass.TYPE, Selection.ofFields("metadata.name=local"), random))
-        .listen((_, after) -> after.filter(found -> found.provisioner().equals(VolumeAnnotations.LOCAL_PROVISIONER))
-            .ifPresent(_ -> queue.add(CLASS)));
-    var _ = term.add(TypedInformer.start(client, PersistentVolumeClaim.TYPE, Selection.ALL, random))
+    var _ = term.classes().listen((_, after) -> after.filter(found -> found.name().equals("local"))
+        .filter(found -> found.provisioner().equals(VolumeAnnotations.LOCAL_PROVISIONER))
+        .ifPresent(_ -> queue.add(CLASS)));
+    var _ = term.claims()
         .listen((_, after) -> after.filter(Expansion::isRequested).map(ObjectKey::of).ifPresent(queue::add));
-    var expansion =
-        new Expansion(client, this::grow, writer.recorder(new EventSource(VolumeAnnotations.LOCAL_PROVISIONER, "")));
+    var expansion = new Expansion(client, this::grow,
+        term.events().recorder(new EventSource(VolumeAnnotations.LOCAL_PROVISIONER, "")));
     for (int i = 0; i < WORKERS; i++) {
-      term.add(Workers.SYSTEM.named("claim expansion")
+      term.closer().add(Workers.SYSTEM.named("claim expansion")
           .start(queue.drainTo(key -> handle(key, queue, expansion)))::cancel);
     }
   }
