@@ -64,8 +64,9 @@ public final class ResetCommand implements Callable<Integer> {
   }
 
   private static void confirm(Reset reset) throws IOException {
-    var answer = Terminal.ask("This stops all pods on this machine, and deletes their local volumes and Keelson's"
-        + " files in " + reset.directories().stream().map(Path::toString).collect(Collectors.joining(", "))
+    var answer = Terminal.ask("This stops all pods on this machine, and deletes its local volumes, its copies of"
+        + " replicated ones, and Keelson's files in "
+        + reset.directories().stream().map(Path::toString).collect(Collectors.joining(", "))
         + ".\nIf it is the last server, the cluster is lost. Continue? [y/N] ");
     if (!answer.matches("(?i)y|yes")) {
       throw new UserError("nothing was changed; answer \"y\", or give --yes");

@@ -88,7 +88,8 @@ record Listing(List<Row> volumes, List<SetAside> setAside, List<OtherCopy> other
   private static List<Copy> copies(PersistentVolume volume, NodeInventories inventories) {
     var replicas = Replicas.of(volume).orElse(Replicas.NONE);
     return Stream.concat(
-        replicas.copies().stream().map(copy -> new Copy(copy.node(), replicas.state(copy),
+        replicas.copies().stream().map(copy -> new Copy(copy.node(),
+            PersistentVolumes.isDueForDeletion(volume) ? "Deleting" : replicas.state(copy),
             inventories.down().contains(copy.node()) ? "the node is not Ready" : copy.status().problem())),
         replicas.retired().stream().map(copy -> new Copy(copy.node(), "Retired", ""))).toList();
   }

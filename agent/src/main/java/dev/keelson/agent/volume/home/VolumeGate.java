@@ -85,8 +85,8 @@ public final class VolumeGate {
       }
       blocking.close();
     }
-    throw new IOException("this node is not the primary of the replicated volume yet; a pod on the other node may still"
-        + " use it, or \"keelson volumes\" shows what its copies wait for");
+    throw new IOException("the replicated volume is not mounted on this node yet; it may be new, or in use on the other"
+        + " node; \"keelson volumes\" shows the state of its copies");
   }
 
   /**

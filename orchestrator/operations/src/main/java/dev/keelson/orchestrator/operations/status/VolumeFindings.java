@@ -54,8 +54,7 @@ public final class VolumeFindings implements StatusSection {
         var entry = report.list("volumes").addObject().put("claim", PersistentVolumes.claim(volume).toString())
             .put("node", node.get());
         entries.put(volume.name(), entry);
-        Replicas.of(volume)
-            .ifPresent(replicas -> ReplicaFindings.add(report, entry, PersistentVolumes.claim(volume), replicas));
+        Replicas.of(volume).ifPresent(replicas -> ReplicaFindings.add(report, entry, volume, replicas));
         var time = times.get(volume.name());
         if (time != null) {
           entry.put("lastBackup", time.toString())

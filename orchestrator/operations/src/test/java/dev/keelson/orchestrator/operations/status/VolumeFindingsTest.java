@@ -58,6 +58,19 @@ final class VolumeFindingsTest {
   }
 
   @Test
+  void a_new_replicated_volume_degrades_the_cluster_only_if_its_copies_do_not_meet() {
+    var volume = Replicas.blank("n1", "n2", 100).annotate(volume("a", "x", "Bound"));
+    volume.editMetadata().setCreationTimestamp(Instant.EPOCH);
+    var early = new Report(Instant.EPOCH.plusSeconds(119));
+    VolumeFindings.add(early, VIEW, List.of(volume), List.of());
+    assertEquals(Health.HEALTHY, early.health());
+
+    var late = new Report(Instant.EPOCH.plusSeconds(120));
+    VolumeFindings.add(late, VIEW, List.of(volume), List.of());
+    assertEquals(Health.DEGRADED, late.health());
+  }
+
+  @Test
   void volumes_without_a_backup_come_first_and_then_the_oldest() {
     var report = new Report(Instant.parse("2027-01-01T12:00:00Z"));
     assertEquals(Optional.empty(), new VolumeFindings().summary(report.document()));
