@@ -44,11 +44,17 @@ need_programs() {
     arm) need_arm64_tools ;;
     machines)
       need_arm64_tools
-      need_as_root qemu-system-aarch64:qemu-system-arm depmod:kmod xz:xz-utils
-      need_as_root /lib/systemd/systemd:systemd qemu-system-x86_64:qemu-system-x86 mmdebstrap:mmdebstrap \
-        /usr/lib/postgresql:postgresql ssh:openssh-client dnsmasq:dnsmasq-base "${debian_keyring:?}"
+      need_guest_tools
+      need_as_root qemu-system-aarch64:qemu-system-arm qemu-system-x86_64:qemu-system-x86 \
+        /usr/lib/postgresql:postgresql dnsmasq:dnsmasq-base
       ;;
   esac
+}
+
+# For the disks of guests, and to compile User-Mode Linux.
+need_guest_tools() {
+  need_as_root /lib/systemd/systemd:systemd mmdebstrap:mmdebstrap ssh:openssh-client "${debian_keyring:?}" \
+    depmod:kmod xz:xz-utils cc:gcc /usr/include/stdio.h:libc6-dev make:make flex:flex bison:bison bc:bc
 }
 
 # For tests that are skipped without root.

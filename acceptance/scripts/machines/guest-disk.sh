@@ -3,16 +3,17 @@
 # It is a minimal Debian 13 with systemd, sshd, curl and NEEDS, which is written like a Depends field. So a program
 # that Keelson needs and its package does not name is missing in the guest. Each PACKAGE is installed too, with its
 # services disabled; such a disk also has the containerd of Debian's unstable, as a file in /opt/unstable.
-# KEELSON_GUEST_ARCH=arm64 builds the disk of an arm64 guest.
+# KEELSON_GUEST_ARCH=arm64 builds the disk of an arm64 guest, and um that of one with User-Mode Linux.
 set -euo pipefail
 directory=$(realpath -m "$1") needs=$2 others=("${@:3}")
 root=$directory/root
 readonly architecture=${KEELSON_GUEST_ARCH:-amd64} system=systemd,systemd-sysv,udev,dbus,procps,apparmor,openssh-server,curl
-arm_root=$(dirname "$(readlink -f "$0")")/guest-arm64.sh
-state=$({ cat "$0" "$arm_root" && echo "$architecture ${*:2}"; } | sha256sum)
+scripts=$(dirname "$(readlink -f "$0")")
+state=$({ cat "$0" "$scripts"/guest-{arm64.sh,um.sh,um.config} && echo "$architecture ${*:2}"; } | sha256sum)
 exec 9>"$directory.lock" && flock 9 # test classes that share a disk run side by side
 [[ $(cat "$directory/made" 2>/dev/null) != "$state" ]] || exit 0
 
+# install_system PACKAGE: the kernel, or what loads modules.
 install_system() {
   # shellcheck disable=SC2016 # the hook's variables
   export INSTALL_OTHERS='
@@ -27,28 +28,37 @@ install_system() {
   # shellcheck disable=SC2016
   NEEDS=$needs OTHERS=${others[*]} unshare --mount mmdebstrap --quiet --variant=apt --aptopt="$directory/apt.conf" \
     --keyring=/usr/share/keyrings/debian-archive-keyring.gpg \
-    --include=$system,linux-image-cloud-amd64 \
+    --include="$system,$1" \
     --customize-hook='chroot "$1" apt-get satisfy -qq "$NEEDS" >/dev/null' \
     --customize-hook='[ -z "$OTHERS" ] || chroot "$1" sh -ec "$INSTALL_OTHERS" >/dev/null' trixie "$root"
-  cp "$root"/boot/initrd.img-* "$directory/initrd"
 }
 
 echo 'building the disk of a Debian 13 guest; this takes a few minutes ...' >&2
 rm -rf --one-file-system "$directory"
 mkdir -p "$directory"
-if [[ $architecture == arm64 ]]; then
-  ((${#others[@]} == 0)) || { echo "an arm64 guest cannot have further packages: ${others[*]}" >&2 && exit 1; }
-  "$arm_root" "$directory" "$system,$needs"
-else
-  install_system
-fi
+disks=/dev/vd
+case $architecture in
+  arm64)
+    ((${#others[@]} == 0)) || { echo "an arm64 guest cannot have further packages: ${others[*]}" >&2 && exit 1; }
+    "$scripts/guest-arm64.sh" "$directory" "$system,$needs"
+    ;;
+  um)
+    install_system kmod
+    "$scripts/guest-um.sh" "$directory"
+    disks=/dev/ubd
+    ;;
+  *)
+    install_system linux-image-cloud-amd64
+    cp "$root"/boot/initrd.img-* "$directory/initrd"
+    ;;
+esac
 echo "$architecture" >"$directory/architecture"
 
 ssh-keygen -q -t ed25519 -N '' -C guest -f "$directory/key"
 install -D -m 600 "$directory/key.pub" "$root/root/.ssh/authorized_keys"
 rm -f "$root"/etc/{hostname,resolv.conf} # the kernel's command line names each guest
 echo '127.0.0.1 localhost' >"$root/etc/hosts"
-printf '/dev/vda / ext4 defaults 0 1\n/dev/vdb /mnt ext4 ro 0 0\n' >"$root/etc/fstab"
+printf '%sa / ext4 defaults 0 1\n%sb /mnt ext4 ro 0 0\n' $disks $disks >"$root/etc/fstab"
 for number in {1..9}; do
   printf '[Match]\nMACAddress=02:00:0a:00:00:0%s\n[Network]\nAddress=10.0.0.%s/24\nGateway=10.0.0.254\n' \
     "$number" "$number" >"$root/etc/systemd/network/m$number.network"
@@ -62,7 +72,7 @@ systemctl --root="$root" --quiet mask apt-daily{,-upgrade}.timer ldconfig.servic
 find "$root/etc/apparmor.d" -maxdepth 1 -type f ! -name runc ! -name crun -delete
 touch "$root"/{etc,var}/.updated
 
-cp "$root"/boot/vmlinuz-* "$directory/kernel"
+[[ $architecture == um ]] || cp "$root"/boot/vmlinuz-* "$directory/kernel"
 mkfs.ext4 -q -d "$root" "$directory/disk" 16G
 rm -rf --one-file-system "$root"
 echo "$state" >"$directory/made"

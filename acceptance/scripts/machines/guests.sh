@@ -1,30 +1,31 @@
 #!/usr/bin/env bash
-# Debian 13 guests under qemu, with the commands of namespaces.sh. KEELSON_GUEST_DISK names what guest-disk.sh has built.
-# Their processor is emulated, and older than any that builds Keelson: code that was compiled for the builder's own
-# would crash. A guest's /mnt is a read-only copy of DIR/share as it was when the guest was started.
+# Debian 13 guests, with the commands of namespaces.sh. KEELSON_GUEST_DISK names what guest-disk.sh has built. A guest's
+# /mnt is a read-only copy of DIR/share as it was when the guest was started.
+# Under qemu, the processor is emulated, and older than any that builds Keelson: code that was compiled for the builder's
+# own would crash. User-Mode Linux is a kernel that runs as a process, so programs run on the real processor.
 set -euo pipefail
 # shellcheck source=acceptance/scripts/machines/hub.sh
 source "$(dirname "$(readlink -f "$0")")/hub.sh"
 readonly image=${KEELSON_GUEST_DISK:?must name the directory of guest-disk.sh}
-# Emulated, Java's optimising compiler costs far more than it saves.
+# On a guest's one slow processor, Java's optimising compiler costs far more than it saves.
 readonly quick_java=systemd.setenv=KEELSON_JAVA_OPTS=-XX:TieredStopAtLevel=1
 
-if [[ $(<"$image/architecture") == arm64 ]]; then
-  qemu=(qemu-system-aarch64 -machine virt -cpu cortex-a76) console=ttyAMA0 # the processor of a Raspberry Pi 5
-else
-  qemu=(qemu-system-x86_64 -cpu 'qemu64,+sse4.2,+popcnt,+aes,+pclmulqdq,+ssse3,+sse4.1') console=ttyS0
-fi
-
 # The number in the file may belong to another process by now.
-qemu_pid() {
+guest_pid() {
   local pid
   pid=$(cat "$directory/m$1/pid" 2>/dev/null) && grep -qsF "$prefix-$1" "/proc/$pid/cmdline" && echo "$pid"
 }
 
-has_ended() { ! qemu_pid "$1" >/dev/null; }
+has_ended() { ! guest_pid "$1" >/dev/null; }
+
+# signal NAME N: User-Mode Linux has a process for each of its own, all in one group.
+signal() {
+  local group
+  group=$(ps -o pgid= -p "$(guest_pid "$2")") && kill "-$1" -- "-${group// /}"
+}
 
 is_booted() {
-  ! has_ended "$1" || fail "qemu has ended: see $directory/m$1/console"
+  ! has_ended "$1" || fail "m$1 has ended: see $directory/m$1/console"
   (run "$1" systemctl is-active --quiet basic.target) </dev/null 2>/dev/null || { sleep 2 && return 1; }
 }
 
@@ -53,15 +54,39 @@ up() {
   mkfs.ext4 -q -d "$directory/share" "$own/share" 1G >/dev/null
   ip -n "$prefix" tuntap add "m$1" mode tap
   ip -n "$prefix" link set "m$1" master bridge up
+  local parameters="rw mitigations=off quiet systemd.hostname=m$1 $quick_java ${*:2}"
+  if [[ $(<"$image/architecture") == um ]]; then start_user_mode "$1" "$parameters"; else start_qemu "$1" "$parameters"; fi
+  await "m$1 to boot (see $own/console)" is_booted "$1"
+}
+
+# It keeps its memory in a file in TMPDIR. With seccomp, its processes could write to that, which a test does not mind.
+start_user_mode() {
+  local own=$directory/m$1
+  rm -rf "${own:?}/$prefix-$1"
+  # shellcheck disable=SC2086 # the words of the parameters
+  TMPDIR=/dev/shm setsid --fork nsenter "--net=/run/netns/$prefix" \
+    "$image/kernel" "umid=$prefix-$1" "uml_dir=$own" mem=3072M seccomp=on "ubd0=$own/disk" "ubd1r=$own/share" \
+    "vec0:transport=tap,ifname=m$1,mac=02:00:0a:00:00:0$1" con=null con0=null,fd:1 ssl=null root=/dev/ubda $2 \
+    </dev/null >"$own/console" 2>&1
+  await "m$1 to start (see $own/console)" test -s "$own/$prefix-$1/pid"
+  cp "$own/$prefix-$1/pid" "$own/pid"
+}
+
+start_qemu() {
+  local own=$directory/m$1 qemu console
+  if [[ $(<"$image/architecture") == arm64 ]]; then
+    qemu=(qemu-system-aarch64 -machine virt -cpu cortex-a76) console=ttyAMA0 # the processor of a Raspberry Pi 5
+  else
+    qemu=(qemu-system-x86_64 -cpu 'qemu64,+sse4.2,+popcnt,+aes,+pclmulqdq,+ssse3,+sse4.1') console=ttyS0
+  fi
   nsenter "--net=/run/netns/$prefix" "${qemu[@]}" -name "$prefix-$1" -daemonize -pidfile "$own/pid" \
     -accel tcg,thread=multi -smp 1 -m 3072 \
     -kernel "$image/kernel" -initrd "$image/initrd" \
-    -append "root=/dev/vda rw console=$console mitigations=off quiet systemd.hostname=m$1 $quick_java ${*:2}" \
+    -append "root=/dev/vda console=$console $2" \
     -drive "file=$own/disk,format=raw,if=virtio,cache=unsafe" -drive "file=$own/share,format=raw,if=virtio,readonly=on" \
     -netdev "tap,id=lan,ifname=m$1,script=no,downscript=no" \
     -device "virtio-net-pci,netdev=lan,mac=02:00:0a:00:00:0$1,romfile=" \
     -device virtio-rng-pci -display none -serial "file:$own/console"
-  await "m$1 to boot (see $own/console)" is_booted "$1"
 }
 
 # All commands of a guest share one connection, because a login costs it seconds. A socket's path must be short.
@@ -75,16 +100,16 @@ run() {
 }
 
 cut_power() {
-  local pid
   ssh -F none -S "$(ssh_socket "$1")" -O exit "m$1" 2>/dev/null || true
-  ! pid=$(qemu_pid "$1") || kill -9 "$pid"
-  await "qemu to end" has_ended "$1"
+  has_ended "$1" || signal KILL "$1"
+  await "m$1 to end" has_ended "$1"
   ip -n "$prefix" link delete "m$1" 2>/dev/null || true
 }
 
 case $2 in
   edit) edit "${@:3}" ;;
-  freeze) kill -STOP "$(qemu_pid "$3")" ;;
-  thaw) kill -CONT "$(qemu_pid "$3")" ;;
+  await-off) await "m$3 to power off" has_ended "$3" ;;
+  freeze) signal STOP "$3" ;;
+  thaw) signal CONT "$3" ;;
   *) main "$@" ;;
 esac

@@ -11,7 +11,7 @@ final class GuestDrbdIT {
   @Test
   void all_facts_hold() {
     Site.assumePossible();
-    try (var site = ReplicaCluster.newSite()) {
+    try (var site = Site.ofGuests("drbd", "drbd-utils", "wireguard-tools")) {
       assertEquals(10, site.runScript("drbd-facts.sh").lines().filter(line -> line.startsWith("holds: ")).count());
     }
   }

@@ -18,6 +18,8 @@ final class Site implements AutoCloseable {
   private static final Shell LOCAL = new Shell("this machine", List.of(), Map.of(), Duration.ofMinutes(20));
 
   private static final Duration GUEST_PATIENCE = Duration.ofMinutes(Long.getLong("guests.minutes", 30));
+  /** The first disk for User-Mode Linux compiles that. */
+  private static final Duration DISK_PATIENCE = Duration.ofMinutes(40);
 
   private static final String OBSTACLE = """
       fail() { echo "$1" >&2; exit 1; }
@@ -65,6 +67,13 @@ final class Site implements AutoCloseable {
     return site;
   }
 
+  /** The same with User-Mode Linux as their kernel. They are many times faster, but it has few features. */
+  static Site ofUserModeGuests(String name, String... packages) {
+    var site = guests(name, "um", "", packages);
+    site.shareCaches();
+    return site;
+  }
+
   /** The same for arm64, with the programs from which Keelson builds its sample images, and without AOT caches. */
   static Site ofArmGuests(String name) {
     var site = guests(name, "arm64", ",busybox-static,nginx-light");
@@ -74,10 +83,11 @@ final class Site implements AutoCloseable {
 
   private static Site guests(String name, String architecture, String furtherNeeds, String... packages) {
     var disk = TARGET.resolve(name + "-disk").toString();
-    LOCAL.succeeds("""
+    new Shell("this machine", List.of(), Map.of(), DISK_PATIENCE).succeeds("""
         needs=$(for field in Depends Recommends; do dpkg-deb -f '%s' $field; done | paste -sd,)
         KEELSON_GUEST_ARCH=%s '%s/guest-disk.sh' '%s' "$needs%s" %s"""
-        .formatted(Packages.deb(architecture), architecture, SCRIPTS, disk, furtherNeeds, String.join(" ", packages)));
+        .formatted(Packages.deb(architecture.equals("um") ? "amd64" : architecture), architecture, SCRIPTS, disk,
+            furtherNeeds, String.join(" ", packages)));
     var patience = GUEST_PATIENCE.multipliedBy(architecture.equals("arm64") ? 2 : 1);
     return new Site(name, "guests.sh", Map.of("KEELSON_GUEST_DISK", disk), patience);
   }
@@ -119,6 +129,12 @@ final class Site implements AutoCloseable {
     var before = machine.succeeds("cat /proc/sys/kernel/random/boot_id").strip();
     machine.succeeds("systemd-run --on-active=1 --timer-property=AccuracySec=1 systemctl reboot");
     machine.until("rebooted", "grep -vq " + before + " /proc/sys/kernel/random/boot_id; echo rebooted");
+  }
+
+  /** Returns when a guest has powered itself off. */
+  void shutDown(int number) {
+    machine(number).succeeds("systemd-run --on-active=1 --timer-property=AccuracySec=1 systemctl poweroff");
+    control("await-off " + number);
   }
 
   /** Boots a guest that is off, with these further parameters for its kernel. */
