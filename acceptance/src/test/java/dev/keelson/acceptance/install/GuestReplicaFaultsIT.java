@@ -2,7 +2,6 @@ package dev.keelson.acceptance.install;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.keelson.orchestrator.volume.data.Replicas;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,28 +21,32 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * PostgreSQL on a replicated volume loses no acknowledged commit while machines are killed, cut off and paused.
- * {@code -Dseed=N} chooses the order of the faults, and those during a resynchronisation.
+ * PostgreSQL on a replicated volume loses no acknowledged commit while two servers and a witness are killed, cut off,
+ * paused and shut down. {@code -Dseed=N} chooses the order of the faults, the store's leader, and the faults during a
+ * resynchronisation.
  */
 @Tag("machines")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class GuestReplicaFaultsIT {
   private static final String CLAIM = Postgres.CLAIM;
+  private static final List<Fault> SUDDEN = List.of(Fault.KILL, Fault.CUT_OFF, Fault.PAUSE);
 
   private final Random random = new Random(Long.getLong("seed", 1));
   private ReplicaCluster cluster;
   private Postgres postgres;
 
-  private enum Fault { KILL, CUT_OFF, PAUSE }
+  private enum Fault { KILL, CUT_OFF, PAUSE, SHUT_DOWN }
 
-  private record Episode(Fault fault, boolean hitsPrimary) {}
+  private enum Victim { PRIMARY, SECONDARY, WITNESS }
+
+  private record Episode(Fault fault, Victim victim) {}
 
   @BeforeAll
   void start() throws IOException {
     Site.assumePossible();
     cluster = new ReplicaCluster();
-    cluster.start(List.of(1, 2), "");
+    cluster.startWithWitness();
     postgres = new Postgres(cluster.site, cluster.kubectl,
         new Postgres.Settings("replicated", "256Mi", "10.0.0.1,10.0.0.2", 4));
   }
@@ -57,45 +60,48 @@ final class GuestReplicaFaultsIT {
   @TestFactory
   @Order(1)
   Stream<DynamicTest> the_database_goes_on_without_a_machine() {
-    var episodes = new ArrayList<Episode>();
-    for (var fault : Fault.values()) {
-      episodes.addAll(List.of(new Episode(fault, true), new Episode(fault, false)));
-    }
+    var episodes = new ArrayList<>(List.of(new Episode(Fault.SHUT_DOWN, Victim.PRIMARY)));
+    SUDDEN.forEach(fault -> Stream.of(Victim.values()).forEach(victim -> episodes.add(new Episode(fault, victim))));
     Collections.shuffle(episodes, random);
     return episodes.stream().map(episode -> DynamicTest.dynamicTest(episode.toString(), () -> play(episode)));
   }
 
   private void play(Episode episode) throws IOException {
+    cluster.awaitHealthy();
+    cluster.makeLeader(1 + random.nextInt(2));
     postgres.awaitCommit();
-    int primary = cluster.primary(CLAIM);
-    int victim = episode.hitsPrimary ? primary : cluster.secondary(CLAIM);
+    int victim = switch (episode.victim) {
+      case PRIMARY -> cluster.primary(CLAIM);
+      case SECONDARY -> cluster.secondary(CLAIM);
+      case WITNESS -> ReplicaCluster.WITNESS;
+    };
     strike(episode.fault, victim);
-    awaitAlone(3 - victim);
+    if (episode.victim != Victim.WITNESS) {
+      awaitAlone(3 - victim);
+    }
     postgres.assertHas(postgres.awaitCommit());
     heal(episode.fault, victim);
-    cluster.await(CLAIM, "two current copies", Replicas::isRedundant);
-    if (episode.hitsPrimary && episode.fault == Fault.KILL) {
-      cluster.assertEqualCopies(CLAIM);
-    }
+    cluster.assertEqualCopies(CLAIM);
   }
 
   @Test
   @Order(2)
   void a_fault_during_a_resynchronisation_loses_nothing() throws IOException {
     for (boolean hitsSource : List.of(false, true)) {
+      cluster.awaitHealthy();
       int source = cluster.primary(CLAIM);
       strike(Fault.CUT_OFF, 3 - source);
       awaitAlone(source);
-      cluster.site.machine(source).succeeds("dd if=/dev/urandom of=%s/%s/mnt/ballast bs=1M count=80 conv=fsync,notrunc"
+      cluster.site.machine(source).succeeds("dd if=/dev/urandom of=%s/%s/mnt/ballast bs=1M count=120 conv=fsync,notrunc"
           .formatted(VolumeCluster.VOLUMES, cluster.volume(CLAIM)));
       heal(Fault.CUT_OFF, 3 - source);
       cluster.site.machine(source).untilContains("SyncSource", "cat /proc/drbd");
-      var fault = Fault.values()[random.nextInt(Fault.values().length)];
+      var fault = SUDDEN.get(random.nextInt(SUDDEN.size()));
       int victim = hitsSource ? source : 3 - source;
       strike(fault, victim);
-      cluster.site.machine(3 - victim).untilContains("DUnknown", "cat /proc/drbd");
+      cluster.site.machine(3 - victim).untilContains("/Unknown ds:", "cat /proc/drbd");
       if (hitsSource) {
-        cluster.kubectl.untilContains("Pending", "kubectl get pod postgres-0");
+        cluster.kubectl.untilContains("Pending", "kubectl get --request-timeout=5s pod postgres-0");
         cluster.kubectl.refuses("is incomplete",
             OutsideServer.keelson("volumes promote --lose-writes " + CLAIM + " m" + (3 - source)));
       } else {
@@ -103,7 +109,7 @@ final class GuestReplicaFaultsIT {
       }
       assertEquals(List.of("m" + source), cluster.replicas(CLAIM).nodesForPods(), fault::toString);
       heal(fault, victim);
-      cluster.await(CLAIM, "two current copies", Replicas::isRedundant);
+      cluster.assertEqualCopies(CLAIM);
       postgres.assertHas(postgres.awaitCommit());
     }
   }
@@ -111,17 +117,22 @@ final class GuestReplicaFaultsIT {
   @Test
   @Order(3)
   void the_primary_goes_on_alone_only_when_the_store_responds() throws IOException {
+    cluster.awaitHealthy();
     int primary = cluster.primary(CLAIM);
-    cluster.server().signal("STOP");
+    var machine = cluster.site.machine(primary);
+    var began = machine.succeeds("date +%s").strip();
+    strike(Fault.PAUSE, ReplicaCluster.WITNESS);
     try {
       postgres.awaitCommit();
       strike(Fault.CUT_OFF, 3 - primary);
-      cluster.site.machine(primary).untilContains("DUnknown C s", "cat /proc/drbd");
+      machine.untilContains("DUnknown C s", "cat /proc/drbd");
+      var acknowledged = postgres.acknowledged();
       // The agent fences the pod only long after it has first tried the store.
-      cluster.site.machine(primary).until("", "! pgrep -r RS postgres");
-      cluster.site.machine(primary).succeeds("grep 'DUnknown C s' /proc/drbd");
+      machine.untilContains("has killed its fenced pods", "journalctl -u keelson-agent --since=@" + began);
+      machine.succeeds("grep 'DUnknown C s' /proc/drbd");
+      assertEquals(acknowledged, postgres.acknowledged());
     } finally {
-      cluster.server().signal("CONT");
+      heal(Fault.PAUSE, ReplicaCluster.WITNESS);
     }
     awaitAlone(primary);
     postgres.assertHas(postgres.awaitCommit());
@@ -138,12 +149,13 @@ final class GuestReplicaFaultsIT {
       case KILL -> cluster.site.cutPower(guest);
       case CUT_OFF -> cluster.setCutOff(guest, true);
       case PAUSE -> cluster.site.setPaused(guest, true);
+      case SHUT_DOWN -> cluster.site.shutDown(guest);
     }
   }
 
   private void heal(Fault fault, int guest) {
     switch (fault) {
-      case KILL -> cluster.site.boot(guest);
+      case KILL, SHUT_DOWN -> cluster.site.boot(guest);
       case CUT_OFF -> cluster.setCutOff(guest, false);
       case PAUSE -> cluster.site.setPaused(guest, false);
     }

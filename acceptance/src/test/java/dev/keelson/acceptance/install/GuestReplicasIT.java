@@ -5,7 +5,6 @@ import static dev.keelson.acceptance.install.VolumeCluster.applyPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** What an administrator does with replicated volumes, on three guests whose traffic goes through WireGuard. */
+/** What an administrator does with replicated volumes, on three nodes whose traffic goes through WireGuard. */
 @Tag("machines")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -28,11 +27,11 @@ final class GuestReplicasIT {
   private Shell kubectl;
 
   @BeforeAll
-  void start() throws IOException {
+  void start() {
     Site.assumePossible();
     cluster = new ReplicaCluster();
     kubectl = cluster.kubectl;
-    cluster.start(List.of(1, 2), "--pod-network=wireguard");
+    cluster.startWithOutsideServer();
   }
 
   @AfterAll
@@ -134,6 +133,27 @@ final class GuestReplicasIT {
 
   @Test
   @Order(7)
+  void a_pod_leaves_a_primary_whose_copy_cannot_be_attached() {
+    kubectl.succeeds("kubectl delete pod notes\n"
+        + applyPod(CLAIM).replace("labels:", "annotations: {keelson.dev/fencing: 'false'}, labels:"));
+    awaitText(CLAIM, "first");
+    int damaged = cluster.primary(CLAIM);
+    var home = VolumeCluster.VOLUMES + "/" + cluster.volume(CLAIM);
+    cluster.site.cutPower(damaged);
+    cluster.site.editDisk(damaged, "cp %1$s/metadata /root; dd if=/dev/zero of=%1$s/metadata count=8 conv=notrunc"
+        .formatted(home));
+    cluster.site.boot(damaged);
+    kubectl.until("VolumeOutdated", "kubectl get pod notes -o jsonpath='{.status.reason}'");
+    kubectl.succeeds("kubectl delete pod notes\n" + applyPod(CLAIM));
+    awaitText(CLAIM, "first");
+    kubectl.untilContains("Failing", OutsideServer.keelson("volumes"));
+
+    cluster.site.machine(damaged).succeeds("dd if=/root/metadata of=" + home + "/metadata conv=notrunc,fsync");
+    cluster.assertEqualCopies(CLAIM);
+  }
+
+  @Test
+  @Order(8)
   void copies_move_on_request_and_leave_a_machine_that_is_removed() {
     cluster.add(3);
     int former = cluster.secondary(CLAIM);
@@ -149,7 +169,7 @@ final class GuestReplicasIT {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
   void a_reset_leaves_no_device() {
     cluster.site.machine(cluster.primary(CLAIM)).succeeds("""
         keelson reset --yes

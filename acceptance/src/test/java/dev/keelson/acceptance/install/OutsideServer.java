@@ -37,10 +37,6 @@ final class OutsideServer implements AutoCloseable {
     site.machine(guest).succeeds("keelson join %s --timeout=25m %s".formatted(line, flags));
   }
 
-  void signal(String name) {
-    site.locally("kill -" + name + " " + process.pid());
-  }
-
   @Override
   public void close() {
     process.destroyForcibly().onExit().join();

@@ -24,7 +24,6 @@ final class Postgres implements AutoCloseable {
   static final Path VERSIONS = Path.of("/usr/lib/postgresql");
   static final String CLAIM = "data-postgres-0";
 
-
   private static final String START = """
       #!/bin/sh -e
       PATH=$PGBIN:$PATH
@@ -59,7 +58,7 @@ final class Postgres implements AutoCloseable {
   @SuppressWarnings("InlineFormatString") // too long for that
   private static final String WRITE = """
       while [ -e "$0" ]; do
-        timeout %d %s <<<'checkpoint; insert into commits default values returning id \\watch 0.02'
+        timeout %d %s <<<'checkpoint; insert into commits default values returning id \\watch %s'
         sleep 0.2
       done
       """;
@@ -93,7 +92,8 @@ final class Postgres implements AutoCloseable {
     site.outside().until("", query("create extension if not exists amcheck;"
         + " create table if not exists commits (id uuid primary key default gen_random_uuid())"));
     log = site.share().resolve("commits");
-    client = site.outside().start(log, "bash", "-c", WRITE.formatted(3 * settings.slowness, psql), log.toString());
+    client = site.outside().start(log, "bash", "-c",
+        WRITE.formatted(3 * settings.slowness, psql, 0.02 * settings.slowness), log.toString());
   }
 
   static void writeImage(Path archive) throws IOException {
