@@ -4,8 +4,9 @@
 # installation.
 
 site=dist/target/bench-machines # ./dev bench outages sets its own
+machine_script=namespaces.sh
 
-machines() { acceptance/scripts/machines/namespaces.sh $site "$@"; }
+machines() { acceptance/scripts/machines/$machine_script $site "$@"; }
 
 # on N SCRIPT
 on() { machines run "$1" env KUBECONFIG=/var/lib/keelson/pki/admin.conf bash -ec "$2"; }
