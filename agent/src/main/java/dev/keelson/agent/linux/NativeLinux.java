@@ -9,7 +9,6 @@ import jnr.ffi.Memory;
 
 /** Calls the kernel through the C library. Thread-safe. */
 public final class NativeLinux implements Linux {
-  private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
   private static final Path FILES = Path.of("/proc/self/fd");
 
   // Kernel constants that are the same on all 64-bit architectures that Java runs on.
@@ -98,7 +97,7 @@ public final class NativeLinux implements Linux {
 
   @Override
   public List<Mount> mounts() throws IOException {
-    return Mount.readTable(MOUNTS);
+    return Mount.readTable(Mount.OWN_TABLE);
   }
 
   @Override

@@ -24,6 +24,9 @@ import java.util.regex.Pattern;
  * @param device the numbers of the file system's device, such as {@code 8:1}
  */
 public record Mount(Path root, Path target, String type, String options, boolean shared, String device) {
+  /** The mount table of this process. */
+  public static final Path OWN_TABLE = Path.of("/proc/self/mountinfo");
+
   /** The indexes of the fields in a line of {@code mountinfo} (proc_pid_mountinfo(5)). */
   private static final int DEVICE = 2;
 

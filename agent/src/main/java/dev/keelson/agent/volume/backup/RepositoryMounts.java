@@ -71,6 +71,6 @@ record RepositoryMounts(Path file) {
   }
 
   private static Stream<Path> mountPoints() throws IOException {
-    return Mount.readTable(Path.of("/proc/self/mountinfo")).stream().map(Mount::target);
+    return Mount.readTable(Mount.OWN_TABLE).stream().map(Mount::target);
   }
 }

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
  */
 record DrbdDevice(String volume) {
   private static final Path RUN = Path.of("/run/keelson/drbd");
-  private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
   private static final Tools TOOLS = ImageFiles.TOOLS;
   private static final int MAJOR = 147;
   private static final String STATE = ".json";
@@ -85,7 +84,8 @@ record DrbdDevice(String volume) {
   }
 
   static boolean isMounted(DrbdConfig config) throws IOException {
-    return Mount.readTable(MOUNTS).stream().map(Mount::device).anyMatch((MAJOR + ":" + config.minor())::equals);
+    return Mount.readTable(Mount.OWN_TABLE).stream().map(Mount::device)
+        .anyMatch((MAJOR + ":" + config.minor())::equals);
   }
 
   static void unmount(DrbdConfig config) throws IOException, InterruptedException {

@@ -25,8 +25,7 @@ record BackupDisk(String directory, String mountPoint) {
   }
 
   private static List<String> mountPoints() throws IOException {
-    var table = Path.of("/proc/self/mountinfo");
-    return Files.exists(table) ? Mount.readTable(table).stream().map(mount -> mount.target().toString()).toList()
-        : List.of();
+    return Files.exists(Mount.OWN_TABLE)
+        ? Mount.readTable(Mount.OWN_TABLE).stream().map(mount -> mount.target().toString()).toList() : List.of();
   }
 }
