@@ -36,11 +36,17 @@ final class ActionRunner {
   private static final Set<Action> MAY_NOT_LAST = Set.of(Action.CONNECT, Action.CONNECT_AS_OUTDATED,
       Action.SKIP_FIRST_SYNC, Action.CUT_OFF, Action.TURN_AWAY, Action.UNMOUNT);
 
-  private final ReplicaActions actions;
+  private final String volume;
+  private final Actions actions;
   private final Worker worker;
   private final Time time;
   private final Map<Action, History> histories = new EnumMap<>(Action.class);
   private Optional<Action> running = Optional.empty();
+
+  @FunctionalInterface
+  interface Actions {
+    void run(Action action, ReplicaPlan plan) throws IOException, InterruptedException;
+  }
 
   /**
    * The last attempt at an action.
@@ -50,7 +56,8 @@ final class ActionRunner {
    */
   private record History(long endedNanos, int setbacks, String failure, Replicas.Size size) {}
 
-  ActionRunner(ReplicaActions actions, Worker worker, Time time) {
+  ActionRunner(String volume, Actions actions, Worker worker, Time time) {
+    this.volume = volume;
     this.actions = actions;
     this.worker = worker;
     this.time = time;
@@ -75,8 +82,7 @@ final class ActionRunner {
     if (setbacks == 0) {
       histories.remove(action);
     }
-    LOG.atLevel(setbacks > 1 ? Level.DEBUG : Level.INFO)
-        .log("Replicated volume {}: {}", actions.home().volume(), action);
+    LOG.atLevel(setbacks > 1 ? Level.DEBUG : Level.INFO).log("Replicated volume {}: {}", volume, action);
     if (!action.mayBlock()) {
       finish(action, plan, setbacks, attempt(action, plan, setbacks));
       return;
@@ -105,7 +111,7 @@ final class ActionRunner {
       return "";
     } catch (IOException | RuntimeException failed) {
       LOG.atLevel(setbacks >= FAILURES_REPORTED ? Level.DEBUG : Level.WARN)
-          .log("Replicated volume {}: {} failed; will retry: {}", actions.home().volume(), action, Causes.of(failed));
+          .log("Replicated volume {}: {} failed; will retry: {}", volume, action, Causes.of(failed));
       return Causes.of(failed);
     }
   }

@@ -2,19 +2,24 @@ package dev.keelson.agent.volume.replica;
 
 import dev.keelson.agent.volume.home.ImageFiles;
 import dev.keelson.agent.volume.home.VolumeHomes;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.replication.Action;
 import dev.keelson.orchestrator.replication.Circumstance;
 import dev.keelson.orchestrator.replication.ReplicaPlan;
 import dev.keelson.orchestrator.types.core.v1.Pod;
-import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.Replica;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.function.Supplier;
 
-/** Carries out the actions of a {@link ReplicaPlan}. Stateless; blocks. */
-record ReplicaActions(ReplicaHost host, ReplicaHome home, DrbdDevice device) {
+/**
+ * Carries out the actions of a {@link ReplicaPlan}. Stateless; blocks.
+ *
+ * @param claim only for actions that run on the volume's worker
+ */
+record ReplicaActions(ReplicaHost host, ReplicaHome home, DrbdDevice device, Supplier<ObjectKey> claim) {
   void run(Action action, ReplicaPlan plan) throws IOException, InterruptedException {
     switch (action) {
       case NONE -> { }
@@ -43,8 +48,7 @@ record ReplicaActions(ReplicaHost host, ReplicaHome home, DrbdDevice device) {
       case UNMOUNT -> unmount(plan);
       case DEMOTE -> device.drbdadm("secondary");
       case CUT_OFF -> cutOff();
-      case TURN_AWAY -> fail(host.volume(home.volume()).map(PersistentVolumes::claim).stream()
-          .flatMap(claim -> host.podsUsing(claim).stream()).map(Pod::uid).toList());
+      case TURN_AWAY -> fail(host.podsUsing(claim.get()).stream().map(Pod::uid).toList());
       case GROW_IMAGE -> {
         home.grow(plan.replicas().size().imageBytes());
         device.refreshSizes();

@@ -14,6 +14,7 @@ import dev.keelson.orchestrator.replication.Step;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.Replica;
 import dev.keelson.orchestrator.volume.data.Replicas;
 import java.io.IOException;
@@ -57,7 +58,8 @@ final class ReplicaWorker {
     this.isShuttingDown = isShuttingDown;
     this.worker = workers.named("replica").backoff(RETRIES).atMostEvery(Duration.ofMillis(20)).onFailure(this::report)
         .cleanUp(() -> observer.ports().release(name)).build(this::run);
-    this.runner = new ActionRunner(new ReplicaActions(host, observer.home(), observer.device()), worker, time);
+    var actions = new ReplicaActions(host, observer.home(), observer.device(), () -> PersistentVolumes.claim(volume));
+    this.runner = new ActionRunner(name, actions::run, worker, time);
   }
 
   Worker worker() {
