@@ -54,3 +54,16 @@ export async function respondWithVolumes(page: Page, namespace: string, time: st
     {metadata: {name: 'keelson-volume-pv-logs'}, data: {record: 'malformed'}},
   ]});
 }
+
+/** The primary of the claim "db" is node1. Its copy on node2 has 40 % of the data. */
+export async function respondWithReplicatedVolume(page: Page, namespace: string, phase: string): Promise<void> {
+  const copy = (node: string, behindBytes: number) =>
+    ({node, endpoint: {key: node}, bytes: 1000, status: {behindBytes}});
+  const record = {roles: {primary: 'node1', current: ['node1']}, copies: [copy('node1', 0), copy('node2', 600)]};
+  const annotations =
+    {'pv.kubernetes.io/provisioned-by': 'replicated.keelson.dev', 'keelson.dev/replicas': JSON.stringify(record)};
+  await respond(page, '/api/v1/persistentvolumes', {metadata: {resourceVersion: '0'}, items: [{
+    apiVersion: 'v1', kind: 'PersistentVolume', metadata: {name: 'pv-db', uid: 'pv-db', annotations}, status: {phase},
+    spec: {claimRef: {namespace, name: 'db'}, capacity: {storage: '1Gi'}, persistentVolumeReclaimPolicy: 'Delete'},
+  }]});
+}

@@ -1,5 +1,5 @@
 import {MARKUP, busyboxSpec, expect, test} from './fixtures';
-import {respondWithFailovers, respondWithVolumes} from './outages';
+import {respondWithFailovers, respondWithReplicatedVolume, respondWithVolumes} from './outages';
 
 const pendingPod = {
   apiVersion: 'v1', kind: 'Pod', metadata: {name: 'stuck'},
@@ -46,6 +46,18 @@ test('the overview shows the age of volume backups, after the volumes without on
   await expect(card.getByRole('listitem'))
     .toHaveText([/^logs 1Gi on node1.*No backup.*Move to node3 in progress/, /^db.* ago$/]);
   await expect(card.locator('time')).toHaveAttribute('datetime', time);
+});
+
+test('the overview and a volume show the state of each replicated copy', async ({page, namespace}) => {
+  await respondWithReplicatedVolume(page, namespace, 'Bound');
+  await page.goto(`/ui/?namespace=${namespace}`);
+  await expect(page.getByRole('region', {name: 'Local volumes'}))
+    .toContainText(/Primary on node1.*Syncing 40% on node2/);
+
+  await respondWithReplicatedVolume(page, namespace, 'Released');
+  await page.goto('/ui/r/core/persistentvolumes/pv-db');
+  await expect(page.getByRole('region', {name: 'Storage', exact: true}))
+    .toContainText(/Deleting on node1.*Deleting on node2/);
 });
 
 test('a pod shows that no node enforces the fencing that it requests', async ({page, namespace, apply}) => {

@@ -21,13 +21,14 @@ interface Roles {
 }
 
 /** None unless the volume is replicated. The states are those of "keelson volumes". */
-export function copiesOf({metadata}: PersistentVolume): Copy[] {
+export function copiesOf({metadata, spec, status}: PersistentVolume): Copy[] {
+  const isDeleting = status?.phase === 'Released' && spec?.persistentVolumeReclaimPolicy === 'Delete';
   try {
     const {roles = {}, copies = []} =
       JSON.parse(metadata.annotations?.['keelson.dev/replicas'] ?? '{}') as {roles?: Roles; copies?: StoredCopy[]};
     return copies.map(copy => ({
-      node: copy.node, state: stateOf(copy, roles), isCurrent: roles.current?.includes(copy.node) ?? false,
-      problem: copy.status?.problem,
+      node: copy.node, state: isDeleting ? 'Deleting' : stateOf(copy, roles),
+      isCurrent: !isDeleting && (roles.current?.includes(copy.node) ?? false), problem: copy.status?.problem,
     }));
   } catch {
     return [];

@@ -65,7 +65,7 @@ record NodeVolumes(AgentSettings settings, ApiClient cluster, BackupPods pods, V
         LocalVolumes.start(cluster, client, homes, host, events, ForwardClock.SYSTEM, new SecureRandom())).volumes();
     var _ = volumes.listen(jobs::volumeChanged);
     parts.add(replicated).start(new NodeReplicas(this, client, nodes), volumes);
-    metrics.add(() -> replicated.metrics(settings.name()));
+    metrics.add(replicated::metrics);
     return jobs;
   }
 

@@ -12,6 +12,7 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.NodeCopy;
+import dev.keelson.orchestrator.volume.data.Replica;
 import dev.keelson.orchestrator.volume.data.Replicas;
 import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
@@ -88,10 +89,16 @@ record Listing(List<Row> volumes, List<SetAside> setAside, List<OtherCopy> other
   private static List<Copy> copies(PersistentVolume volume, NodeInventories inventories) {
     var replicas = Replicas.of(volume).orElse(Replicas.NONE);
     return Stream.concat(
-        replicas.copies().stream().map(copy -> new Copy(copy.node(),
-            PersistentVolumes.isDueForDeletion(volume) ? "Deleting" : replicas.state(copy),
-            inventories.down().contains(copy.node()) ? "the node is not Ready" : copy.status().problem())),
+        replicas.copies().stream()
+            .map(copy -> new Copy(copy.node(), replicas.state(copy, volume), problem(copy, inventories))),
         replicas.retired().stream().map(copy -> new Copy(copy.node(), "Retired", ""))).toList();
+  }
+
+  private static String problem(Replica copy, NodeInventories inventories) {
+    if (inventories.down().contains(copy.node())) {
+      return "the node is not Ready";
+    }
+    return inventories.isUnresponsive(copy.node()) ? "the agent does not respond" : copy.status().problem();
   }
 
   private static String state(PersistentVolume volume, String node, NodeInventories inventories) {

@@ -9,6 +9,7 @@ import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.replication.Action;
 import dev.keelson.orchestrator.replication.Circumstance;
 import dev.keelson.orchestrator.replication.DrbdState;
+import dev.keelson.orchestrator.replication.LocalCopy;
 import dev.keelson.orchestrator.replication.ReplicaPlan;
 import dev.keelson.orchestrator.replication.Step;
 import dev.keelson.orchestrator.status.Reason;
@@ -45,10 +46,14 @@ final class ReplicaWorker {
   private boolean isStale = true;
   private long reportedNanos;
   private String lastFailure = "";
-  private volatile Summary summary = new Summary(Replicas.NONE, false);
+  private volatile Summary summary = new Summary("", 0, false);
 
-  /** What other threads may know. */
-  record Summary(Replicas replicas, boolean isDevicePrimary) {}
+  /**
+   * What other threads may know of this node's copy.
+   *
+   * @param state empty if the record lists no copy here
+   */
+  record Summary(String state, long behindBytes, boolean isDevicePrimary) {}
 
   ReplicaWorker(ReplicaObserver observer, BooleanSupplier isShuttingDown, Workers workers) {
     this.observer = observer;
@@ -99,7 +104,7 @@ final class ReplicaWorker {
     var step = plan.next();
     observer.home().homes().gate().setServed(name,
         plan.isServing() && step.action() != Action.UNMOUNT && runner.running().filter(this::changesMount).isEmpty());
-    summary = new Summary(replicas, seen.copy().device().filter(device -> device.state().isPrimary()).isPresent());
+    summary = summarize(seen.copy());
     if (!step.isIdle() && runner.isDue(step.action())) {
       if (step.write().isEmpty() || write(step.write().get())) {
         runner.run(step.action(), plan);
@@ -107,6 +112,13 @@ final class ReplicaWorker {
       return Next.now();
     }
     return publish(seen, step) ? pause(plan, step) : Next.now();
+  }
+
+  private Summary summarize(LocalCopy local) {
+    var entry = replicas.copyOn(host.nodeName());
+    return new Summary(entry.map(copy -> replicas.state(copy, volume)).orElse(""),
+        entry.map(copy -> copy.status().behindBytes()).orElse(0L),
+        local.device().filter(device -> device.state().isPrimary()).isPresent());
   }
 
   private boolean changesMount(Action action) {

@@ -148,15 +148,15 @@ public final class ReplicatedVolumes implements AutoCloseable {
     }
   }
 
-  public List<Family> metrics(String node) {
+  public List<Family> metrics() {
     var states = new HashMap<Map<String, String>, Double>();
     var behind = new HashMap<Map<String, String>, Double>();
     copies.forEach((volume, worker) -> {
-      var replicas = worker.summary().replicas();
-      replicas.copyOn(node).ifPresent(copy -> {
-        states.put(Map.of("persistentvolume", volume, "state", replicas.state(copy).replaceFirst(" .*", "")), 1.0);
-        behind.put(Map.of("persistentvolume", volume), (double) copy.status().behindBytes());
-      });
+      var copy = worker.summary();
+      if (!copy.state().isEmpty()) {
+        states.put(Map.of("persistentvolume", volume, "state", copy.state().replaceFirst(" .*", "")), 1.0);
+        behind.put(Map.of("persistentvolume", volume), (double) copy.behindBytes());
+      }
     });
     return List.of(
         Family.labelled("keelson_volume_replica_state", Family.Kind.GAUGE,

@@ -226,6 +226,11 @@ public record Replicas(long epoch, Roles roles, List<Replica> copies, List<Repli
             .toList(), new Size(bytes, bytes), Move.NONE);
   }
 
+  /** Like {@link #state(Replica)}, for a volume whose claim may be gone. */
+  public String state(Replica copy, PersistentVolume volume) {
+    return PersistentVolumes.isDueForDeletion(volume) ? "Deleting" : state(copy);
+  }
+
   /** Returns a word or two on a copy, such as {@code Primary} or {@code Syncing 40%}. */
   public String state(Replica copy) {
     if (!copy.status().problem().isEmpty()) {
