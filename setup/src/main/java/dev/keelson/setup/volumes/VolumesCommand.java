@@ -126,10 +126,11 @@ public abstract class VolumesCommand implements Callable<Integer> {
     }
     run(client -> {
       var replicated = new ReplicatedClaim(client, key);
-      if (replicated.isSettled()) {
+      var settled = replicated.settledReplicas();
+      if (settled.isPresent()) {
         var mover = new ReplicaMover(client, key, this::print);
         if (replicates) {
-          mover.requireCopyOn(target);
+          mover.requireCopyOn(target, settled.get());
         } else {
           mover.start(from == null ? "" : node(from), target);
         }
@@ -170,7 +171,7 @@ public abstract class VolumesCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     var key = claim(claim, "default");
     run(client -> {
-      if (new ReplicatedClaim(client, key).isSettled()) {
+      if (new ReplicatedClaim(client, key).settledReplicas().isPresent()) {
         new ReplicaMover(client, key, this::print).cancel();
         print("Cancelled the move of a copy of " + key + ".");
       } else {

@@ -223,8 +223,9 @@ final class ReplicatedClaimsTest {
   void a_conversion_is_repeated_only_for_a_node_with_a_copy() {
     createRedundant();
     var mover = new ReplicaMover(client, CLAIM, _ -> { });
-    mover.requireCopyOn("b");
-    assertFails("is already replicated", () -> mover.requireCopyOn("c"));
+    var replicas = new ReplicatedClaim(client, CLAIM).settledReplicas().orElseThrow();
+    mover.requireCopyOn("b", replicas);
+    assertFails("is already replicated", () -> mover.requireCopyOn("c", replicas));
   }
 
   @Test

@@ -51,8 +51,7 @@ public record ReplicaMover(RestClient client, ObjectKey claim, Consumer<String> 
   }
 
   /** Throws unless the node has a copy. For a conversion that an earlier command has begun. */
-  public void requireCopyOn(String node) {
-    var replicas = new ReplicatedClaim(client, claim).replicas();
+  public void requireCopyOn(String node, Replicas replicas) {
     if (replicas.copyOn(node).isEmpty()) {
       throw new UserError("claim " + claim + " is already replicated (" + ReplicaFindings.describe(replicas)
           + "); to move a copy to " + node + ", leave out --replicate");

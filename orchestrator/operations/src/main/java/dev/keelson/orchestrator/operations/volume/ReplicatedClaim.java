@@ -28,9 +28,9 @@ public record ReplicatedClaim(ApiClient client, ObjectKey claim) {
   private static final Duration POLL = Duration.ofSeconds(1);
   private static final Duration GROWTH_TIMEOUT = Duration.ofMinutes(1);
 
-  /** Whether the claim has a replicated volume, and no conversion or restore of it is running. */
-  public boolean isSettled() {
-    return find().filter(volume -> Transfer.running(volume).isEmpty()).isPresent();
+  /** Empty if the claim has no replicated volume, or while a conversion or restore of it is running. */
+  public Optional<Replicas> settledReplicas() {
+    return find().filter(volume -> Transfer.running(volume).isEmpty()).flatMap(Replicas::of);
   }
 
   private Optional<PersistentVolume> find() {
