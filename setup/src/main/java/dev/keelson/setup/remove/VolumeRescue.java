@@ -11,6 +11,7 @@ import dev.keelson.orchestrator.operations.volume.VolumeMover;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
+import dev.keelson.orchestrator.volume.data.ReplicatedStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.io.IOException;
 import java.util.LinkedHashSet;
@@ -76,7 +77,7 @@ record VolumeRescue(RestClient client, Consumer<String> progress) {
 
   private List<LocalClaim> claimsOn(String node) {
     return LocalClaim.list(client).stream()
-        .filter(claim -> PersistentVolumes.onlyNode(claim.volume()).equals(Optional.of(node))).toList();
+        .filter(claim -> claim.node().equals(node) && !ReplicatedStorage.isReplicated(claim.volume())).toList();
   }
 
   private void leave(List<LocalClaim> claims) {

@@ -71,9 +71,9 @@ public final class PersistentVolumes {
     return volume;
   }
 
-  /** Returns the name of the volume that is provisioned for a claim. It makes retries create only one. */
-  public static String nameFor(String claimUid) {
-    return "pvc-" + claimUid;
+  /** Returns the name of the volume that a claim or a transfer creates. It makes retries create only one. */
+  public static String nameFor(String creatorId) {
+    return "pvc-" + creatorId;
   }
 
   /** Returns a new file system for a claim, still without a location. */

@@ -91,12 +91,13 @@ final class PersistentVolumes {
     }
     Values.unchanged(spec.volumeMode().shownAs(volume.pseudoField("volumeMode")), before.volumeMode());
     VolumeAttributes.checkVolumeUpdate(spec, before);
-    if (!ReplicatedStorage.isReplicated(old.view())) {
-      if (!moves) {
-        VolumeAffinity.validateUpdate(volume, old);
-      }
-    } else if (!ReplicatedStorage.isReplicated(volume.view())) {
+    boolean wasReplicated = ReplicatedStorage.isReplicated(old.view());
+    if (wasReplicated && !ReplicatedStorage.isReplicated(volume.view())) {
       volume.metadata().annotations().key(Replicas.ANNOTATION).forbidden("may not be removed" + USE_COMMAND);
+    }
+    boolean mayChangeNodes = wasReplicated || moves;
+    if (!mayChangeNodes) {
+      VolumeAffinity.validateUpdate(volume, old);
     }
   }
 
