@@ -225,7 +225,7 @@ final class FakeRuntime implements AutoCloseable {
             each.getId(), each.toBuilder().setState(ContainerState.CONTAINER_UNKNOWN).build()));
   }
 
-  /** As after a power cut just after their start. */
+  /** Simulates a power cut before the runtime has recorded that the containers were started. */
   synchronized void forgetStarts() {
     containers.replaceAll((_, each) -> each.toBuilder().setState(ContainerState.CONTAINER_CREATED).build());
     killPauseContainers();
@@ -247,7 +247,7 @@ final class FakeRuntime implements AutoCloseable {
     containers.replaceAll((_, each) -> each.toBuilder().clearAnnotations().build());
   }
 
-  /** As in containerd, a container that was not started stays as it is. */
+  /** Leaves a container that was never started in the state CREATED, as containerd does. */
   private void exit(String id) {
     containers.computeIfPresent(id, (_, each) -> each.getState() == ContainerState.CONTAINER_CREATED ? each
         : each.toBuilder().setState(ContainerState.CONTAINER_EXITED).build());
