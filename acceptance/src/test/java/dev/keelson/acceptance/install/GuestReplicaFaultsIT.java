@@ -33,7 +33,7 @@ final class GuestReplicaFaultsIT {
   private static final List<Fault> SUDDEN = List.of(Fault.KILL, Fault.CUT_OFF, Fault.PAUSE);
 
   private final Random random = new Random(Long.getLong("seed", 1));
-  private ReplicaCluster cluster;
+  private WitnessedReplicaCluster cluster;
   private Postgres postgres;
 
   private enum Fault { KILL, CUT_OFF, PAUSE, SHUT_DOWN }
@@ -45,8 +45,8 @@ final class GuestReplicaFaultsIT {
   @BeforeAll
   void start() throws IOException {
     Site.assumePossible();
-    cluster = new ReplicaCluster();
-    cluster.startWithWitness();
+    cluster = new WitnessedReplicaCluster();
+    cluster.start();
     postgres = new Postgres(cluster.site, cluster.kubectl,
         new Postgres.Settings("replicated", "256Mi", "10.0.0.1,10.0.0.2", 4));
   }
@@ -73,7 +73,7 @@ final class GuestReplicaFaultsIT {
     int victim = switch (episode.victim) {
       case PRIMARY -> cluster.primary(CLAIM);
       case SECONDARY -> cluster.secondary(CLAIM);
-      case WITNESS -> ReplicaCluster.WITNESS;
+      case WITNESS -> WitnessedReplicaCluster.WITNESS;
     };
     strike(episode.fault, victim);
     if (episode.victim != Victim.WITNESS) {
@@ -121,7 +121,7 @@ final class GuestReplicaFaultsIT {
     int primary = cluster.primary(CLAIM);
     var machine = cluster.site.machine(primary);
     var began = machine.succeeds("date +%s").strip();
-    strike(Fault.PAUSE, ReplicaCluster.WITNESS);
+    strike(Fault.PAUSE, WitnessedReplicaCluster.WITNESS);
     try {
       postgres.awaitCommit();
       strike(Fault.CUT_OFF, 3 - primary);
@@ -132,7 +132,7 @@ final class GuestReplicaFaultsIT {
       machine.succeeds("grep 'DUnknown C s' /proc/drbd");
       assertEquals(acknowledged, postgres.acknowledged());
     } finally {
-      heal(Fault.PAUSE, ReplicaCluster.WITNESS);
+      heal(Fault.PAUSE, WitnessedReplicaCluster.WITNESS);
     }
     awaitAlone(primary);
     postgres.assertHas(postgres.awaitCommit());

@@ -23,15 +23,15 @@ import org.junit.jupiter.api.TestMethodOrder;
 final class GuestReplicasIT {
   private static final String CLAIM = "notes";
 
-  private ReplicaCluster cluster;
+  private ReplicaNodeCluster cluster;
   private Shell kubectl;
 
   @BeforeAll
   void start() {
     Site.assumePossible();
-    cluster = new ReplicaCluster();
+    cluster = new ReplicaNodeCluster();
     kubectl = cluster.kubectl;
-    cluster.startWithOutsideServer();
+    cluster.start();
   }
 
   @AfterAll
