@@ -5,11 +5,25 @@
 
 site=dist/target/bench-machines # ./dev bench outages sets its own
 machine_script=namespaces.sh
+site_kubectl=kubectl_on_m1
 
 machines() { acceptance/scripts/machines/$machine_script $site "$@"; }
 
 # on N SCRIPT
 on() { machines run "$1" env KUBECONFIG=/var/lib/keelson/pki/admin.conf bash -ec "$2"; }
+
+# wait_for WHAT COMMAND...: a precondition, without which there is no measurement.
+wait_for() {
+  local deadline=$((SECONDS + 300)) printed
+  until printed=$("${@:2}" 2>&1); do
+    if ((SECONDS > deadline)); then
+      on 1 'journalctl --no-pager -n 30' >&2 || true
+      $site_kubectl get nodes,pods -o wide --request-timeout=10s >&2 || true
+      die "${side:+$side: }timed out waiting for $1: $printed"
+    fi
+    sleep 1
+  done
+}
 
 # Machine 9 gets the package, and is the template of the others.
 install_template() {

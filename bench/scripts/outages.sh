@@ -99,19 +99,6 @@ progress() { printf '[%d:%02d] %s: %s\n' $((SECONDS / 60)) $((SECONDS % 60)) "$s
 
 kubectl_on_m1() { machines run 1 kubectl --kubeconfig=/mnt/admin.conf "$@"; }
 
-# wait_for WHAT COMMAND...: a precondition, without which there is no measurement.
-wait_for() {
-  local deadline=$((SECONDS + 300)) printed
-  until printed=$("${@:2}" 2>&1); do
-    if ((SECONDS > deadline)); then
-      on 1 'journalctl --no-pager -n 30' >&2 || true
-      kubectl_on_m1 get nodes,pods -o wide --request-timeout=10s >&2 || true
-      die "$side: timed out waiting for $1: $printed"
-    fi
-    sleep 1
-  done
-}
-
 hub_curl() { machines run hub curl -q -fsS --noproxy '*' -o /dev/null "$@"; }
 
 # serves PORT MACHINE...

@@ -2,7 +2,7 @@
 # ./dev bench replicas: replicated volumes beside plain DRBD and a local volume. Sourced by ./dev, after figures.sh.
 # The servers m1 and m2 and the witness m3 are guests with User-Mode Linux, which share this machine's processors.
 
-readonly write_rounds=31 writes_per_round=500 volumes_directory=/var/lib/keelson-agent/volumes
+readonly write_rounds=401 writes_per_round=100 volumes_directory=/var/lib/keelson-agent/volumes
 
 bench_replicas() {
   local machine
@@ -14,10 +14,10 @@ bench_replicas() {
   need_product
   need_jdk
   # shellcheck disable=SC2034 # install-figures.sh reads it
-  site=dist/target/bench-replicas machine_script=guests.sh
+  site=dist/target/bench-replicas machine_script=guests.sh site_kubectl=outside_kubectl
   export KEELSON_GUEST_DISK=$PWD/$site-disk
   trap 'machines down' EXIT
-  say "building the package and starting three guests; all of this takes about 25 minutes"
+  say "building the package and starting three guests; all of this takes about 20 minutes"
   install_guests
   start_witnessed_cluster
   figure measurement result
@@ -40,28 +40,17 @@ outside_kubectl() { outside kubectl --request-timeout=10s "$@"; }
 
 outside_keelson() { outside "${product:?}/bin/keelson" "$@" "--kubeconfig=$site/admin.conf"; }
 
-# eventually COMMAND...
-eventually() {
-  local deadline=$((SECONDS + 300))
-  until "$@" &>"$site/log"; do
-    ((SECONDS < deadline)) || die "$* keeps failing: $(tail "$site/log")"
-    sleep 2
-  done
-}
-
 install_guests() {
-  local machine needs
+  local machine scripts=acceptance/scripts/machines
   machines down
-  mkdir -p "$site"/{share,tree}
+  mkdir -p "$site/share"
   dist/scripts/package.sh "${product:?}" "$site/packages" amd64 >/dev/null
   mv "$site"/packages/keelson_*.deb "$site/share"
-  needs=$(for field in Depends Recommends; do dpkg-deb -f "$site"/share/*.deb $field; done | paste -sd,)
-  KEELSON_GUEST_ARCH=um acceptance/scripts/machines/guest-disk.sh "$KEELSON_GUEST_DISK" "$needs" drbd-utils >&2
+  KEELSON_GUEST_KIND=um $scripts/guest-disk.sh "$KEELSON_GUEST_DISK" "$site"/share/*.deb drbd-utils >&2
   "$product/bin/keelson" images save busybox:1.36 "$site/share/images.tar" 2>/dev/null
-  # A guest would need many times longer to train the AOT caches.
-  tar xzf "$site"/packages/keelson_*.tar.gz -C "$site/tree" --strip-components=1
-  env -u KEELSON_JAVA_HOME "$site/tree/lib/train.sh" &>"$site/log" || die "training failed: $(tail "$site/log")"
-  mv "$site"/tree/lib/*.aot* "$site/share"
+  $scripts/package-caches.sh "$site"/packages/keelson_*.tar.gz "$site/caches" &>"$site/log" ||
+    die "training failed: $(tail "$site/log")"
+  mv "$site"/caches/* "$site/share"
   for machine in 1 2 3; do
     machines edit $machine sh -ec 'KEELSON_AOT=off dpkg --install /mnt/*.deb; cp /mnt/*.aot* /usr/lib/keelson/lib
       install -D -t /var/lib/keelson-agent/images /mnt/images.tar' >/dev/null
@@ -94,7 +83,7 @@ start_ten_volumes() {
         preference: {matchFields: [{key: metadata.name, operator: In, values: [m1]}]}}]}},
       containers: [{name: idle, image: 'busybox:1.36', command: [sleep, 1d], volumeMounts: [$mounts]}]}}"
   } | outside_kubectl create -f - >/dev/null
-  eventually outside_kubectl wait --for=condition=Ready --timeout=5s "pod/$1"
+  wait_for "the pod $1" outside_kubectl wait --for=condition=Ready --timeout=5s "pod/$1"
   [[ $(outside_kubectl get pod "$1" -o 'jsonpath={.spec.nodeName}') == m1 ]] || die "the pod $1 does not run on m1"
 }
 
@@ -129,31 +118,44 @@ mount_plain_drbd() {
     mkfs.ext4 -q -b4096 -Enodiscard,lazy_itable_init=0 /dev/drbd1; mount /dev/drbd1 /srv' >/dev/null
 }
 
-# Short rounds take turns, so that a busy moment of this machine hits all three alike.
+# The rounds are short, so that a busy moment of this machine hits all three alike. The two kinds of DRBD take turns in
+# going first.
 measure_writes() {
   local replicated local_volume
   mount_plain_drbd
   replicated=$volumes_directory/$(outside_kubectl get pvc replicated-0 -o 'jsonpath={.spec.volumeName}')/mnt
   local_volume=$volumes_directory/$(outside_kubectl get pvc local-0 -o 'jsonpath={.spec.volumeName}')
-  on 1 "for round in {0..$write_rounds}; do
-      for directory in $replicated /srv $local_volume; do
-        LC_ALL=C dd if=/dev/zero of=\$directory/log bs=4k count=$writes_per_round oflag=dsync conv=notrunc 2>&1 |
-          awk '/copied/ { printf \"%f \", $writes_per_round / \$(NF - 3) }'
-      done
-      echo
+  on 1 "rate() {
+      LC_ALL=C dd if=/dev/zero of=\$1/log bs=4k count=$writes_per_round oflag=dsync conv=notrunc 2>&1 |
+        awk '/copied/ { print $writes_per_round / \$(NF - 3) }'
+    }
+    for round in {0..$write_rounds}; do
+      ((round % 2)) || plain=\$(rate /srv)
+      replicated=\$(rate $replicated)
+      ((round % 2 == 0)) || plain=\$(rate /srv)
+      echo \$replicated \$plain \$(rate $local_volume)
     done" | tail -n +2 >"$site/rates" # The first round allocates the blocks.
   # shellcheck disable=SC2016 # awk's fields
   {
     figure "synchronous writes of 4 KiB a second, replicated" "$(median_rate %.0f '$1')"
     figure "  ratio to plain DRBD, median of $write_rounds rounds" "$(median_rate %.2f '$1 / $2')"
+    figure "    95 % confidence interval" "$(median_interval %.2f '$1 / $2')"
     figure "  ratio to a local volume" "$(median_rate %.2f '$1 / $3')"
   }
   on 1 'umount /srv; drbdadm down plain'
   on 2 'drbdadm down plain'
 }
 
-# median_rate FORMAT EXPRESSION
-median_rate() { awk "{ printf \"$1\\n\", $2 }" "$site/rates" | sort -g | sed -n "$((write_rounds / 2 + 1))p"; }
+# sorted_rates FORMAT EXPRESSION
+sorted_rates() { awk "{ printf \"$1\\n\", $2 }" "$site/rates" | sort -g; }
+
+median_rate() { sorted_rates "$@" | sed -n "$((write_rounds / 2 + 1))p"; }
+
+# Of N rounds, the true median lies within sqrt(N) places of the middle one.
+median_interval() {
+  sorted_rates "$@" | awk '{ rate[NR] = $1 }
+    END { print rate[int((NR + 1) / 2 - sqrt(NR))] " to " rate[int((NR + 1) / 2 + sqrt(NR) + 1)] }'
+}
 
 # Only the leader accepts move-leader, so the last command succeeds only if the member leads.
 make_leader() {
@@ -171,15 +173,15 @@ has_ticked_since() {
 # time_power_cut TITLE STATE: of the machine whose copy has this state. As the worst case, it also leads the store.
 time_power_cut() {
   local victim began
-  eventually has_ticked_since $EPOCHSECONDS
-  eventually outside_keelson status
+  wait_for "a write" has_ticked_since $EPOCHSECONDS
+  wait_for "a healthy cluster" outside_keelson status
   victim=$(outside_keelson volumes | grep -oP "\bm\K\d(?= +$2)")
-  eventually make_leader "$victim"
+  wait_for "m$victim to lead" make_leader "$victim"
   sleep "${stable_seconds:?}"
   began=$EPOCHSECONDS
   machines cut "$victim"
   sleep "$stable_seconds"
-  eventually has_ticked_since $EPOCHSECONDS
+  wait_for "a write after the power cut" has_ticked_since $EPOCHSECONDS
   figure "power cut of the $1 and leader: writes pause" "$(awk -v began=$began \
     '$1 > began && $1 - last > gap { gap = $1 - last } { last = $1 } END { printf "%.1f s", gap }' "$site/ticks")"
 }

@@ -1,15 +1,17 @@
 #!/usr/bin/env bash
-# Builds the disk of the guests of guests.sh: guest-disk.sh DIR NEEDS [PACKAGE...]. Does nothing if DIR has that disk.
-# It is a minimal Debian 13 with systemd, sshd, curl and NEEDS, which is written like a Depends field. So a program
-# that Keelson needs and its package does not name is missing in the guest. Each PACKAGE is installed too, with its
-# services disabled; such a disk also has the containerd of Debian's unstable, as a file in /opt/unstable.
-# KEELSON_GUEST_ARCH=arm64 builds the disk of an arm64 guest, and um that of one with User-Mode Linux.
+# Builds the disk of the guests of guests.sh: guest-disk.sh DIR DEB [PACKAGE...]. Does nothing if DIR has that disk.
+# It is a minimal Debian 13 for the architecture of DEB, with systemd, sshd, curl, and what DEB depends on and
+# recommends. So a program that Keelson needs and its package does not name is missing in the guest.
+# Each PACKAGE is installed too, with its services disabled. On amd64, such a disk also has the containerd of Debian's
+# unstable, as a file in /opt/unstable. With KEELSON_GUEST_KIND=um, the kernel is User-Mode Linux.
 set -euo pipefail
-directory=$(realpath -m "$1") needs=$2 others=("${@:3}")
+directory=$(realpath -m "$1") others=("${@:3}")
+needs=$(for field in Depends Recommends; do dpkg-deb -f "$2" $field; done | paste -sd,)
+kind=${KEELSON_GUEST_KIND:-$(dpkg-deb -f "$2" Architecture)}
 root=$directory/root
-readonly architecture=${KEELSON_GUEST_ARCH:-amd64} system=systemd,systemd-sysv,udev,dbus,procps,apparmor,openssh-server,curl
+readonly system=systemd,systemd-sysv,udev,dbus,procps,apparmor,openssh-server,curl
 scripts=$(dirname "$(readlink -f "$0")")
-state=$({ cat "$0" "$scripts"/guest-{arm64.sh,um.sh,um.config} && echo "$architecture ${*:2}"; } | sha256sum)
+state=$({ cat "$0" "$scripts"/guest-{arm64.sh,um.sh,um.config} && echo "$kind $needs ${others[*]}"; } | sha256sum)
 exec 9>"$directory.lock" && flock 9 # test classes that share a disk run side by side
 [[ $(cat "$directory/made" 2>/dev/null) != "$state" ]] || exit 0
 
@@ -37,10 +39,9 @@ echo 'building the disk of a Debian 13 guest; this takes a few minutes ...' >&2
 rm -rf --one-file-system "$directory"
 mkdir -p "$directory"
 disks=/dev/vd
-case $architecture in
+case $kind in
   arm64)
-    ((${#others[@]} == 0)) || { echo "an arm64 guest cannot have further packages: ${others[*]}" >&2 && exit 1; }
-    "$scripts/guest-arm64.sh" "$directory" "$system,$needs"
+    "$scripts/guest-arm64.sh" "$directory" "$(printf '%s\n' "$system" "$needs" "${others[@]}" | paste -sd,)"
     ;;
   um)
     install_system kmod
@@ -52,7 +53,7 @@ case $architecture in
     cp "$root"/boot/initrd.img-* "$directory/initrd"
     ;;
 esac
-echo "$architecture" >"$directory/architecture"
+echo "$kind" >"$directory/kind"
 
 ssh-keygen -q -t ed25519 -N '' -C guest -f "$directory/key"
 install -D -m 600 "$directory/key.pub" "$root/root/.ssh/authorized_keys"
@@ -72,7 +73,7 @@ systemctl --root="$root" --quiet mask apt-daily{,-upgrade}.timer ldconfig.servic
 find "$root/etc/apparmor.d" -maxdepth 1 -type f ! -name runc ! -name crun -delete
 touch "$root"/{etc,var}/.updated
 
-[[ $architecture == um ]] || cp "$root"/boot/vmlinuz-* "$directory/kernel"
+[[ $kind == um ]] || cp "$root"/boot/vmlinuz-* "$directory/kernel"
 mkfs.ext4 -q -d "$root" "$directory/disk" 16G
 rm -rf --one-file-system "$root"
 echo "$state" >"$directory/made"

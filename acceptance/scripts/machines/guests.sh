@@ -55,11 +55,12 @@ up() {
   ip -n "$prefix" tuntap add "m$1" mode tap
   ip -n "$prefix" link set "m$1" master bridge up
   local parameters="rw mitigations=off quiet systemd.hostname=m$1 $quick_java ${*:2}"
-  if [[ $(<"$image/architecture") == um ]]; then start_user_mode "$1" "$parameters"; else start_qemu "$1" "$parameters"; fi
+  if [[ $(<"$image/kind") == um ]]; then start_user_mode "$1" "$parameters"; else start_qemu "$1" "$parameters"; fi
   await "m$1 to boot (see $own/console)" is_booted "$1"
 }
 
-# It keeps its memory in a file in TMPDIR. With seccomp, its processes could write to that, which a test does not mind.
+# The guest's memory is a file in TMPDIR. seccomp=on makes system calls much faster, but does not protect the guest's
+# kernel from its programs, which a test does not need.
 start_user_mode() {
   local own=$directory/m$1
   rm -rf "${own:?}/$prefix-$1"
@@ -74,7 +75,7 @@ start_user_mode() {
 
 start_qemu() {
   local own=$directory/m$1 qemu console
-  if [[ $(<"$image/architecture") == arm64 ]]; then
+  if [[ $(<"$image/kind") == arm64 ]]; then
     qemu=(qemu-system-aarch64 -machine virt -cpu cortex-a76) console=ttyAMA0 # the processor of a Raspberry Pi 5
   else
     qemu=(qemu-system-x86_64 -cpu 'qemu64,+sse4.2,+popcnt,+aes,+pclmulqdq,+ssse3,+sse4.1') console=ttyS0

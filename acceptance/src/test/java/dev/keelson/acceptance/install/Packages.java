@@ -88,21 +88,11 @@ public final class Packages {
     return name;
   }
 
-  /**
-   * AOT caches for the packages' runtime, trained once on this machine. That is much faster than in a guest, and shows
-   * that they hold no code for this machine's processor.
-   */
+  /** AOT caches for the packages' runtime, trained once on this machine. */
   static synchronized Path caches() {
     var caches = PRODUCT.resolveSibling("package-caches").resolve("caches");
-    new Shell("this machine", List.of(), Map.of(), Duration.ofMinutes(2 * LIMIT_MINUTES)).succeeds("""
-        archive='%s' caches='%s'
-        exec 9>"${caches%%/*}.lock"; flock 9
-        [ ! "$caches" -nt "$archive" ] || exit 0
-        rm -rf "${caches%%/*}"; mkdir -p "$caches.new/tree"; cd "$caches.new"
-        tar xzf "$archive" -C tree --strip-components=1
-        env -u KEELSON_JAVA_HOME tree/lib/train.sh
-        mv tree/lib/*.aot* .; rm -r tree; mv "$caches.new" "$caches"
-        """.formatted(tar(), caches));
+    new Shell("this machine", List.of(), Map.of(), Duration.ofMinutes(2 * LIMIT_MINUTES))
+        .succeeds("'%s/package-caches.sh' '%s' '%s'".formatted(Site.SCRIPTS, tar(), caches));
     return caches;
   }
 

@@ -13,12 +13,13 @@ import java.util.Map;
 
 /** Throwaway machines on a network of their own, made by the scripts in acceptance/scripts/machines. */
 final class Site implements AutoCloseable {
-  private static final Path SCRIPTS = Path.of("scripts", "machines").toAbsolutePath();
+  static final Path SCRIPTS = Path.of("scripts", "machines").toAbsolutePath();
+
   private static final Path TARGET = Path.of("target").toAbsolutePath();
   private static final Shell LOCAL = new Shell("this machine", List.of(), Map.of(), Duration.ofMinutes(20));
 
   private static final Duration GUEST_PATIENCE = Duration.ofMinutes(Long.getLong("guests.minutes", 30));
-  /** The first disk for User-Mode Linux compiles that. */
+  /** Includes the time to compile User-Mode Linux, which the first such disk needs. */
   private static final Duration DISK_PATIENCE = Duration.ofMinutes(40);
 
   private static final String OBSTACLE = """
@@ -62,34 +63,37 @@ final class Site implements AutoCloseable {
 
   /** Debian 13 guests with what the package depends on and recommends, these packages, and nothing else. */
   static Site ofGuests(String name, String... packages) {
-    var site = guests(name, "amd64", "", packages);
+    var site = guests(name, buildDisk(name, Packages.deb("amd64"), Map.of(), packages), GUEST_PATIENCE);
     site.shareCaches();
     return site;
   }
 
-  /** The same with User-Mode Linux as their kernel. They are many times faster, but it has few features. */
+  /** Like {@link #ofGuests}, with User-Mode Linux as the kernel. It is many times faster, but has few drivers. */
   static Site ofUserModeGuests(String name, String... packages) {
-    var site = guests(name, "um", "", packages);
+    var disk = buildDisk(name, Packages.deb("amd64"), Map.of("KEELSON_GUEST_KIND", "um"), packages);
+    var site = guests(name, disk, GUEST_PATIENCE);
     site.shareCaches();
     return site;
   }
 
-  /** The same for arm64, with the programs from which Keelson builds its sample images, and without AOT caches. */
+  /** Guests for arm64, with the programs from which Keelson builds its sample images, and without AOT caches. */
   static Site ofArmGuests(String name) {
-    var site = guests(name, "arm64", ",busybox-static,nginx-light");
-    LOCAL.succeeds("cp '%s' '%s'".formatted(Packages.deb("arm64"), site.share()));
+    var deb = Packages.deb("arm64");
+    var site = guests(name, buildDisk(name, deb, Map.of(), "busybox-static", "nginx-light"),
+        GUEST_PATIENCE.multipliedBy(2));
+    LOCAL.succeeds("cp '%s' '%s'".formatted(deb, site.share()));
     return site;
   }
 
-  private static Site guests(String name, String architecture, String furtherNeeds, String... packages) {
-    var disk = TARGET.resolve(name + "-disk").toString();
-    new Shell("this machine", List.of(), Map.of(), DISK_PATIENCE).succeeds("""
-        needs=$(for field in Depends Recommends; do dpkg-deb -f '%s' $field; done | paste -sd,)
-        KEELSON_GUEST_ARCH=%s '%s/guest-disk.sh' '%s' "$needs%s" %s"""
-        .formatted(Packages.deb(architecture.equals("um") ? "amd64" : architecture), architecture, SCRIPTS, disk,
-            furtherNeeds, String.join(" ", packages)));
-    var patience = GUEST_PATIENCE.multipliedBy(architecture.equals("arm64") ? 2 : 1);
-    return new Site(name, "guests.sh", Map.of("KEELSON_GUEST_DISK", disk), patience);
+  private static Path buildDisk(String name, Path deb, Map<String, String> environment, String... packages) {
+    var disk = TARGET.resolve(name + "-disk");
+    new Shell("this machine", List.of(), environment, DISK_PATIENCE)
+        .succeeds("'%s/guest-disk.sh' '%s' '%s' %s".formatted(SCRIPTS, disk, deb, String.join(" ", packages)));
+    return disk;
+  }
+
+  private static Site guests(String name, Path disk, Duration patience) {
+    return new Site(name, "guests.sh", Map.of("KEELSON_GUEST_DISK", disk.toString()), patience);
   }
 
   /** Makes the packages' AOT caches available as /mnt/caches. */
