@@ -2,7 +2,8 @@
 # Checks, in two guests and without Keelson, the behaviour of DRBD on which the class "replicated" relies.
 # drbd-facts.sh DIR: DIR is that of guests.sh, whose guests 1 and 2 are off. Prints each fact that holds.
 # shellcheck disable=SC2016 # the guests' variables
-set -euo pipefail
+set -Eeuo pipefail
+trap 'echo "failed in lines $LINENO ${BASH_LINENO[*]}: $BASH_COMMAND" >&2' ERR
 guests=$(dirname "$(readlink -f "$0")")/guests.sh directory=${1:?give the directory of the guests}
 
 on() { "$guests" "$directory" run "$1" bash -euc "$2"; }
@@ -148,8 +149,10 @@ holds 'an existing image becomes the source of a blank copy'
 for n in 1 2; do
   on $n 'fallocate -l 128M disk; fallocate -l 3M metadata; losetup -c /run/disk; losetup -c /run/metadata'
 done
-on 1 'mount /dev/drbd1 /srv; drbdsetup resize 1 --assume-clean; resize2fs /dev/drbd1 >/dev/null 2>&1
-  (($(df -m --output=size /srv | tail -1) > 100)); umount /srv'
+# The device grows only when the peer has replied with its size, and drbdsetup does not wait for that.
+on 1 'mount /dev/drbd1 /srv; drbdsetup resize 1 --assume-clean
+  timeout 60 sh -c "until [ \$(blockdev --getsize64 /dev/drbd1) = $((128 << 20)) ]; do sleep 0.2; done"
+  resize2fs /dev/drbd1 >&2; (($(df -m --output=size /srv | tail -1) > 100)); umount /srv'
 await 1 "$in_sync"
 equal
 holds 'a mounted volume grows'
