@@ -15,6 +15,7 @@ abstract sealed class ReplicaCluster implements AutoCloseable permits ReplicaNod
   static final List<Integer> NODES = List.of(1, 2);
   /** A resynchronisation must last long enough to be interrupted. */
   static final String AGENT_FLAGS = "--volume-bandwidth=8Mi";
+
   final Site site = Site.ofUserModeGuests("replicas", "drbd-utils", "wireguard-tools");
   final Shell kubectl = OutsideServer.kubectl(site);
 
